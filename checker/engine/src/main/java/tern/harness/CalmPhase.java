@@ -15,6 +15,7 @@ import tern.engine.text.Doubt;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
 import tern.engine.usercode.Watchdog;
+import tern.engine.warn.Skips;
 
 /// The settings and the scheduler of the calm phase; see [Fuzz#afterCalm]. The phase always takes
 /// the fair step that has been due for longest, so it needs no choices, and no step is starved.

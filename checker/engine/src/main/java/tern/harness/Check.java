@@ -15,6 +15,7 @@ import tern.engine.declare.PropertyLists;
 import tern.engine.explore.EarlyStop;
 import tern.engine.explore.Limits;
 import tern.engine.system.Question;
+import tern.engine.warn.Skips;
 import tern.harness.LimitAdvice.Caller;
 
 /// Model-checks a protocol: explores every reachable state and checks safety and liveness

@@ -21,7 +21,9 @@ import tern.engine.system.Guard;
 import tern.engine.system.Mistakes;
 import tern.engine.system.PropertyGuard;
 import tern.engine.system.Question;
-import tern.harness.IgnoredDeclarations.Assumption;
+import tern.engine.warn.FieldWatch;
+import tern.engine.warn.IgnoredDeclarations.Assumption;
+import tern.engine.warn.Skips;
 
 /// The settings that a [Check] has collected, and the search space that follows from them.
 final class CheckPlan<S, E> {

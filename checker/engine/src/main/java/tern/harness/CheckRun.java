@@ -14,6 +14,8 @@ import tern.engine.explore.StateGraph;
 import tern.engine.system.Fallible;
 import tern.engine.system.Guard;
 import tern.engine.usercode.Watchdog;
+import tern.engine.warn.IgnoredDeclarations;
+import tern.engine.warn.PurityCheck;
 
 /// One run of a [Check]: it searches, passes each violation on to a listener, and builds the
 /// result.

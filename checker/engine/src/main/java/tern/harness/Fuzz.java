@@ -19,6 +19,7 @@ import tern.engine.shrink.Triage;
 import tern.engine.system.CurrentViolations;
 import tern.engine.system.Subject;
 import tern.engine.text.Warning;
+import tern.engine.warn.Skips;
 
 /// Fuzzes a protocol: takes its steps in random orders, checks invariants after each step, and
 /// shrinks each violation to a short schedule. Use it for protocols that are too large for [Check].

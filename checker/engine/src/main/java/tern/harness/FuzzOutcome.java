@@ -9,6 +9,8 @@ import tern.engine.Internal;
 import tern.engine.fuzz.CampaignStatistics;
 import tern.engine.fuzz.UnrepeatedViolation;
 import tern.engine.shrink.RawViolation;
+import tern.engine.warn.DeclaredActions;
+import tern.engine.warn.Judgement;
 
 /// All that a fuzzing run has found. A command prints it, and a test gets its [#result].
 ///

@@ -11,6 +11,7 @@ import tern.engine.report.FailureReport;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
+import tern.engine.warn.Judgement;
 
 /// The result of a [Fuzz] run.
 ///

@@ -19,6 +19,10 @@ import tern.engine.text.Doubt;
 import tern.engine.text.Plain;
 import tern.engine.text.Warning;
 import tern.engine.walk.Walker;
+import tern.engine.warn.Checklist;
+import tern.engine.warn.DeterminismCheck;
+import tern.engine.warn.Judgement;
+import tern.engine.warn.Skips;
 import tern.harness.Property.Kind;
 
 /// The protocol of a [Fuzz] with the properties that are asked of it. It supplies replays and

@@ -18,6 +18,10 @@ import tern.engine.fuzz.WalkCount;
 import tern.engine.text.OneLine;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
+import tern.engine.warn.Checklist;
+import tern.engine.warn.DeclaredActions;
+import tern.engine.warn.Judgement;
+import tern.engine.warn.Skips;
 
 /// The schedules of one jqwik property, which [#close] sums up. They may come from many samplers:
 /// under `flatMap`, each has its own.

@@ -14,6 +14,7 @@ import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.trace.ReplayedRun;
 import tern.engine.usercode.ThrowSite;
+import tern.engine.warn.Judgement;
 
 /// A [Schedule] with the results of its replay, and with the hooks of a jqwik property.
 public final class ReplayedSchedule<S, E> implements Schedule<S, E> {

@@ -29,6 +29,7 @@ import tern.engine.usercode.ThrowSite;
 import tern.engine.usercode.Watchdog;
 import tern.engine.walk.MachineWalker;
 import tern.engine.walk.Walker;
+import tern.engine.warn.DeterminismCheck;
 
 /// Turns step names into [Schedule]s by replaying them, and notices if a replay does not repeat
 /// what was seen before. Not thread-safe.

@@ -12,6 +12,7 @@ import tern.engine.explore.StateGraph;
 import tern.engine.system.Question;
 import tern.engine.text.Doubt;
 import tern.engine.text.Warning;
+import tern.engine.warn.Judgement;
 
 /// The result of a [Check].
 ///

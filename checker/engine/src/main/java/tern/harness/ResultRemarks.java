@@ -2,6 +2,7 @@ package tern.harness;
 
 import java.util.List;
 import tern.engine.text.Warning;
+import tern.engine.warn.Skips;
 
 /// The facts that qualify the verdicts; see the methods of their names.
 record ResultRemarks(

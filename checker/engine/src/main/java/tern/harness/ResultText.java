@@ -14,6 +14,7 @@ import tern.engine.report.FailureReport;
 import tern.engine.report.SelfDescribing;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
+import tern.engine.warn.DeclaredActions;
 
 /// The text of a [Result], for tests and commands.
 @Internal

@@ -16,6 +16,7 @@ import tern.engine.shrink.Cut;
 import tern.engine.shrink.Shrinker;
 import tern.engine.system.Subject;
 import tern.engine.text.Warning;
+import tern.engine.warn.Checklist;
 
 /// Generates and shrinks random schedules of a protocol, for property-based testing libraries such
 /// as jqwik. Each schedule ends at its first violation. Not thread-safe.

@@ -24,6 +24,9 @@ import tern.engine.system.Guard;
 import tern.engine.system.Mistakes;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
+import tern.engine.warn.FieldWatch;
+import tern.engine.warn.IgnoredDeclarations;
+import tern.engine.warn.PurityCheck;
 import tern.harness.StageResult.Outcome;
 
 /// A state from which a staged search goes on, with the trace that leads to it. Each search allows

@@ -14,6 +14,12 @@ import tern.engine.system.Fallible;
 import tern.engine.system.Subject;
 import tern.engine.text.Warning;
 import tern.engine.trace.ReplayedRun;
+import tern.engine.warn.Checklist;
+import tern.engine.warn.DeclaredActions;
+import tern.engine.warn.FieldWatch;
+import tern.engine.warn.IgnoredDeclarations;
+import tern.engine.warn.Skips;
+import tern.engine.warn.VacuousPasses;
 
 /// The system that a [Fuzz] runs: a protocol, a [Simulation], code in a [Simulator], or a subject
 /// that Tern has prepared.

@@ -5,6 +5,8 @@ import tern.checker.engine.NodeSystem;
 import tern.engine.Internal;
 import tern.engine.declare.PropertyLists;
 import tern.engine.system.Question;
+import tern.engine.warn.FieldWatch;
+import tern.engine.warn.PurityCheck;
 
 /// A protocol that has had its [trial run][PurityCheck]. A command uses the protocol several times,
 /// and begins each search from here.

@@ -148,7 +148,8 @@ public final class Unreliable<S, N, M, E>
   }
 
   /// Returns a sentence if the searches so far have had fewer faults than were asked for.
-  Optional<String> warning() {
+  @Internal
+  public Optional<String> warning() {
     return hasOmittedDelay && times > 1 && faults.contains(Fault.REORDER)
         ? Optional.of(
             "Unreliable delays one message to an inbox at a time, even if it has several senders; an unordered network covers every order")
@@ -156,7 +157,8 @@ public final class Unreliable<S, N, M, E>
   }
 
   /// Returns the actions of the faults that may occur.
-  Stream<String> faultActions() {
+  @Internal
+  public Stream<String> faultActions() {
     return faults.stream()
         .filter(fault ->
             times > 0

@@ -14,7 +14,7 @@ import tern.engine.report.Paper;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
-import tern.harness.Judgement;
+import tern.engine.warn.Judgement;
 import tern.harness.LimitAdvice;
 import tern.harness.Property;
 import tern.harness.Property.Kind;

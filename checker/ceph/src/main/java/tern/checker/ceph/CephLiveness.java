@@ -7,8 +7,8 @@ import tern.checker.binding.Detail;
 import tern.checker.binding.TraceView;
 import tern.checker.ceph.liveness.LivenessReport;
 import tern.engine.report.Paper;
-import tern.harness.Judgement;
-import tern.harness.Skips;
+import tern.engine.warn.Judgement;
+import tern.engine.warn.Skips;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The liveness report of one model, with its shortest counterexample.

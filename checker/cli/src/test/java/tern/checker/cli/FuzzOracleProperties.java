@@ -27,7 +27,7 @@ import tern.checker.cli.oracle.Seeds;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.tlc.TlcJar;
 import tern.engine.walk.Walker;
-import tern.harness.Skips;
+import tern.engine.warn.Skips;
 import tern.testing.Sharded;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

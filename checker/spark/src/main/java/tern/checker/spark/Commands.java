@@ -8,9 +8,9 @@ import tern.checker.cli.verify.SparkCommands;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
 import tern.engine.fuzz.RemoteBatch;
+import tern.engine.warn.Skips;
 import tern.harness.ActorSystem;
 import tern.harness.Fault;
-import tern.harness.Skips;
 import tern.tla.UserError;
 import tern.tla.support.StatusLine;
 

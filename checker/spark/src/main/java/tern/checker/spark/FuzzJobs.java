@@ -6,8 +6,8 @@ import java.util.Map;
 import tern.checker.binding.Binding;
 import tern.engine.fuzz.RemoteBatch;
 import tern.engine.system.Subject;
+import tern.engine.warn.Skips;
 import tern.harness.Fault;
-import tern.harness.Skips;
 
 /// Runs each round of a fuzzing campaign as a Spark job, with a task for each batch.
 record FuzzJobs(SparkConnection session, Target target) implements RemoteBatch.Workers {

@@ -13,7 +13,7 @@ import tern.engine.Internal;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
-import tern.harness.Judgement;
+import tern.engine.warn.Judgement;
 
 /// The result of a [SpecComparison].
 ///

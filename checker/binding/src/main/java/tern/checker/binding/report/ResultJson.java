@@ -3,7 +3,7 @@ package tern.checker.binding.report;
 import java.util.List;
 import tern.checker.conform.ComparisonScope;
 import tern.engine.text.Warning;
-import tern.harness.Judgement;
+import tern.engine.warn.Judgement;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

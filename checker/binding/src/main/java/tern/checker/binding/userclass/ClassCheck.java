@@ -22,7 +22,7 @@ import tern.engine.report.Paper;
 import tern.engine.text.Doubt;
 import tern.engine.text.OneLine;
 import tern.engine.text.Plain;
-import tern.harness.Judgement;
+import tern.engine.warn.Judgement;
 import tern.harness.Result;
 import tern.harness.Verdict;
 import tern.tla.UserError;

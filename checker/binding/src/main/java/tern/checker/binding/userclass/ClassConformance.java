@@ -25,7 +25,7 @@ import tern.engine.report.Paper;
 import tern.engine.report.TraceEnd;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
-import tern.harness.Judgement;
+import tern.engine.warn.Judgement;
 import tern.harness.SpecMapping;
 import tern.tla.UserError;
 import tern.tla.support.FoundSoFar;

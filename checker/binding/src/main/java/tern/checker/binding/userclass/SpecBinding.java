@@ -22,9 +22,9 @@ import tern.engine.report.TraceEnd;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
+import tern.engine.warn.Skips;
 import tern.harness.Check;
 import tern.harness.Fault;
-import tern.harness.Skips;
 import tern.harness.Trial;
 import tern.tla.UserError;
 

@@ -8,10 +8,10 @@ import tern.engine.shrink.Causes;
 import tern.engine.shrink.Shrinker;
 import tern.engine.shrink.Triage;
 import tern.engine.text.Warning;
+import tern.engine.warn.Skips;
 import tern.harness.Fault;
 import tern.harness.FuzzFinding;
 import tern.harness.Property;
-import tern.harness.Skips;
 import tern.tla.UserError;
 
 /// A TLA+ spec, prepared for the fuzzer.

@@ -13,8 +13,8 @@ import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.verdict.Established;
 import tern.checker.conform.Mismatch;
 import tern.engine.text.Warning;
-import tern.harness.Judgement;
-import tern.harness.Skips;
+import tern.engine.warn.Judgement;
+import tern.engine.warn.Skips;
 
 /// The result of checking one case.
 ///

@@ -29,7 +29,7 @@ import tern.engine.report.Paper;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
-import tern.harness.Judgement;
+import tern.engine.warn.Judgement;
 import tern.tla.support.StatusLine;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;

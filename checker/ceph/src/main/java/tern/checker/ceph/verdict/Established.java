@@ -21,7 +21,7 @@ import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.ceph.verdict.PropertyStatus.Origin;
 import tern.checker.ceph.verdict.PropertyStatus.Status;
 import tern.engine.text.Warning;
-import tern.harness.Skips;
+import tern.engine.warn.Skips;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Guarantee;
 import tern.kernel.invariant.Invariants;

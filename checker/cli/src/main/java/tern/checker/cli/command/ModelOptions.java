@@ -27,7 +27,7 @@ import tern.checker.cli.command.AppliesTo.ProtocolKind;
 import tern.checker.cli.command.Topic.Heading;
 import tern.engine.text.Plain;
 import tern.engine.text.Warning;
-import tern.harness.Judgement;
+import tern.engine.warn.Judgement;
 import tern.kernel.Repair;
 import tern.tla.UserError;
 import tern.tla.support.FilesInUse;

@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 import tern.checker.binding.Detail;
 import tern.engine.text.OneLine;
-import tern.harness.Judgement;
+import tern.engine.warn.Judgement;
 import tern.harness.Verdict;
 import tern.tla.UserError;
 

@@ -38,7 +38,7 @@ import tern.checker.tlc.wire.Remark;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
-import tern.harness.Judgement;
+import tern.engine.warn.Judgement;
 import tern.harness.Verdict;
 import tern.spec.LogResult;
 import tern.tla.UserError;

@@ -24,7 +24,7 @@ import tern.engine.report.Paper;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
-import tern.harness.Judgement;
+import tern.engine.warn.Judgement;
 import tern.tla.support.StatusLine;
 
 /// A run of `tern check` on models of Ceph. It checks the cases in parallel, and prints their

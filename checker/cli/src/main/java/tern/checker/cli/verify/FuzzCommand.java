@@ -38,7 +38,7 @@ import tern.checker.cli.command.Topic.Heading;
 import tern.checker.cli.html.Browser;
 import tern.checker.cli.html.PageFile;
 import tern.engine.fuzz.CampaignSettings;
-import tern.harness.Judgement;
+import tern.engine.warn.Judgement;
 import tern.harness.Verdict;
 import tern.tla.UserError;
 import tern.tla.support.OutputFile;

@@ -21,11 +21,11 @@ import tern.engine.shrink.ShrunkViolation;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.usercode.ThrowSite;
+import tern.engine.warn.Judgement;
 import tern.harness.Fuzz;
 import tern.harness.FuzzFinding;
 import tern.harness.FuzzListener;
 import tern.harness.FuzzOutcome;
-import tern.harness.Judgement;
 import tern.tla.support.Cleanup;
 import tern.tla.support.OutputFile;
 

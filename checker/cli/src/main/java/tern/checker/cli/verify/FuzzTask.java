@@ -4,8 +4,8 @@ import java.util.List;
 import tern.checker.binding.Binding;
 import tern.checker.binding.FuzzTarget;
 import tern.checker.cli.command.StepsFile;
+import tern.engine.warn.Skips;
 import tern.harness.Fault;
-import tern.harness.Skips;
 import tern.tla.UserError;
 
 /// The protocol that one run of `tern fuzz` works on, with the goal and the faults of that run.

@@ -13,7 +13,7 @@ import tern.checker.ceph.fuzz.EventLog;
 import tern.checker.ceph.generated.LargeFuzz;
 import tern.checker.ceph.generated.LargeTrace;
 import tern.engine.text.Text;
-import tern.harness.Judgement;
+import tern.engine.warn.Judgement;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.tla.support.OutputFile;

@@ -14,7 +14,7 @@ import tern.checker.ceph.CephLiveness;
 import tern.checker.ceph.liveness.FairSource;
 import tern.checker.ceph.liveness.LivenessReport;
 import tern.checker.cli.html.PageHint;
-import tern.harness.Judgement;
+import tern.engine.warn.Judgement;
 import tern.tla.UserError;
 import tern.tla.support.FoundSoFar;
 

@@ -8,7 +8,7 @@ import tern.checker.binding.Binding;
 import tern.checker.cli.command.Topic;
 import tern.checker.cli.command.Topic.Heading;
 import tern.engine.text.Shell;
-import tern.harness.Skips;
+import tern.engine.warn.Skips;
 
 /// The option `--skip`.
 final class SkipOption {

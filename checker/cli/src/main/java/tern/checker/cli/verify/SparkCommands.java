@@ -6,8 +6,8 @@ import tern.checker.binding.Binding;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
 import tern.engine.fuzz.RemoteBatch;
+import tern.engine.warn.Skips;
 import tern.harness.Fault;
-import tern.harness.Skips;
 import tern.tla.support.StatusLine;
 
 /// The parts of commands that run on Apache Spark. The optional module `spark` provides them

@@ -17,9 +17,9 @@ import tern.engine.fuzz.CampaignSettings;
 import tern.engine.fuzz.CampaignStatistics;
 import tern.engine.shrink.RawViolation;
 import tern.engine.text.Text;
+import tern.engine.warn.Judgement;
 import tern.harness.Fuzz;
 import tern.harness.FuzzListener;
-import tern.harness.Judgement;
 import tern.kernel.cluster.Cluster;
 import tern.tla.trace.TraceHeader;
 

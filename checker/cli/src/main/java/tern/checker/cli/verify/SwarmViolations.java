@@ -17,7 +17,7 @@ import tern.checker.ceph.fuzz.RandomModel;
 import tern.checker.ceph.fuzz.WideSearch;
 import tern.engine.shrink.Shrinker;
 import tern.engine.system.Subject;
-import tern.harness.Skips;
+import tern.engine.warn.Skips;
 
 /// Shrinks the violations that `tern fuzz --swarm` finds, and reports those of a new kind.
 final class SwarmViolations {

@@ -19,7 +19,7 @@ import tern.checker.ceph.CephLiveness;
 import tern.checker.ceph.liveness.FairSource;
 import tern.checker.cli.MainTest;
 import tern.checker.cli.command.ModelOptions;
-import tern.harness.Skips;
+import tern.engine.warn.Skips;
 import tern.tla.UserError;
 import tools.jackson.databind.json.JsonMapper;
 

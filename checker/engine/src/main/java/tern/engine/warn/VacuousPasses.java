@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.warn;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -14,21 +14,24 @@ import tern.engine.text.Doubt;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
 import tern.engine.usercode.Watchdog;
+import tern.harness.ActorSystem;
+import tern.harness.Property;
+import tern.harness.Unreliable;
 
 /// Finds the ways in which a search can pass without testing what its author meant, and returns
-/// sentences for [Result#warnings]. See also [IgnoredDeclarations].
-final class VacuousPasses {
+/// sentences for `Result.warnings`. See also [IgnoredDeclarations].
+public final class VacuousPasses {
   private VacuousPasses() {}
 
   /// Whether a protocol has actors whose history must be linearizable.
-  static boolean recordsHistory(NodeSystem<?, ?, ?, ?> system) {
+  public static boolean recordsHistory(NodeSystem<?, ?, ?, ?> system) {
     return Unreliable.unwrapped(system) instanceof ActorSystem<?> it
         && ActorNodes.of(it).actors().histories().recordsOperations();
   }
 
   /// Returns a doubt if the searches so far have had fewer faults of the network than were asked
   /// for.
-  static List<Warning> ofNetwork(NodeSystem<?, ?, ?, ?> system) {
+  public static List<Warning> ofNetwork(NodeSystem<?, ?, ?, ?> system) {
     return system instanceof Unreliable<?, ?, ?, ?> it
         ? it.warning().map(text -> Warning.doubt(Doubt.REORDERING, text)).stream().toList()
         : List.of();
@@ -36,7 +39,7 @@ final class VacuousPasses {
 
   /// Warns if actors record a history, but never complete an operation. The deepest states come
   /// first, as they are the likeliest to have a result.
-  static List<String> ofHistory(NodeSystem<?, ?, ?, ?> system, StateGraph<?, ?> graph) {
+  public static List<String> ofHistory(NodeSystem<?, ?, ?, ?> system, StateGraph<?, ?> graph) {
     if (!recordsHistory(system) || !hasEveryState(graph)) {
       return List.of();
     }
@@ -54,8 +57,8 @@ final class VacuousPasses {
   }
 
   /// Warns of the nearest state that is no deadlock only because it allows a step that changes
-  /// nothing. In a [StateMachine], such a step is the usual way to mark a proper end.
-  static <S, E> List<String> ofHiddenDeadlock(
+  /// nothing. In a `StateMachine`, such a step is the usual way to mark a proper end.
+  public static <S, E> List<String> ofHiddenDeadlock(
       NodeSystem<S, ?, ?, E> system, List<Property<S>> properties, StateGraph<S, E> graph) {
     var wanted = properties.stream().filter(it -> it.kind() == Property.Kind.NO_DEADLOCK).toList();
     if (wanted.isEmpty() || !canHideDeadlock(system) || !holds(wanted.getFirst(), graph)) {

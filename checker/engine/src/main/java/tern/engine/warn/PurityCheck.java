@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.warn;
 
 import static java.util.stream.Collectors.joining;
 
@@ -22,10 +22,13 @@ import tern.engine.system.CurrentViolations;
 import tern.engine.system.Guard;
 import tern.engine.system.Mistakes;
 import tern.engine.usercode.Watchdog;
+import tern.harness.StateMachine;
+import tern.harness.Unreliable;
+import tern.harness.Walk;
 
 /// A quick test for two mistakes in a protocol that would invalidate every result: values that are
 /// compared by identity, and methods that return different results for the same arguments.
-final class PurityCheck {
+public final class PurityCheck {
   /// The length of the trial run. Impurity nearly always shows in the first step.
   private static final int TRIAL_STEPS = 20;
 
@@ -36,7 +39,7 @@ final class PurityCheck {
   private PurityCheck() {}
 
   /// Runs the test, and returns a watch that has begun before it.
-  static <S, N, M, E> FieldWatch require(NodeSystem<S, N, M, E> protocol) {
+  public static <S, N, M, E> FieldWatch require(NodeSystem<S, N, M, E> protocol) {
     if (!Guard.runsUserCode(protocol)) {
       return new FieldWatch();
     }
@@ -117,7 +120,7 @@ final class PurityCheck {
   }
 
   /// Throws if the system's bounds exclude every initial state, so that nothing would be explored.
-  static void requireStartWithinBound(NodeSystem<?, ?, ?, ?> system) {
+  public static void requireStartWithinBound(NodeSystem<?, ?, ?, ?> system) {
     try {
       if (Bounded.of(system).isEmpty() || Walk.all(system).stream().anyMatch(Walk::isWithinBound)) {
         return;

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.warn;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,10 +9,11 @@ import tern.engine.actors.ActorNodes;
 import tern.engine.system.Guard;
 import tern.engine.system.MutationFingerprint;
 import tern.engine.system.Trusted;
+import tern.harness.ActorSystem;
 
 /// Notices if a protocol or an actor changes one of its fields, or a variable that it has captured.
 /// No state records such a value, so a search may miss the states that depend on it.
-final class FieldWatch {
+public final class FieldWatch {
   private final List<Watched> watched = new ArrayList<>();
 
   private record Watched(String name, Object owner, long fingerprint) {}
@@ -35,7 +36,7 @@ final class FieldWatch {
   }
 
   /// Returns the error for the first change since this watch was created, if there is any.
-  Optional<InvalidProtocolException> change() {
+  public Optional<InvalidProtocolException> change() {
     return watched.stream()
         .filter(it -> MutationFingerprint.ofCode(it.owner) != it.fingerprint)
         .findFirst()
@@ -46,7 +47,7 @@ final class FieldWatch {
   }
 
   /// Throws if there is a [#change]. A search calls this before it says that it has found nothing.
-  void requireUnchanged() {
+  public void requireUnchanged() {
     var change = change();
     if (change.isPresent()) {
       throw change.get();

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.warn;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
@@ -12,6 +12,7 @@ import tern.engine.Internal;
 import tern.engine.text.Doubt;
 import tern.engine.text.Plain;
 import tern.engine.text.Warning;
+import tern.harness.Verdict;
 
 /// The facts of a result from which its [Verdict] follows. Tests, exit codes and reports all take
 /// their verdict from here.
@@ -84,7 +85,7 @@ public record Judgement(boolean isViolated, List<Warning> warnings, Skips skips)
   /// Returns the error of a test that is not decided.
   ///
   /// @param summary the text of the result, of which the first line would repeat one doubt
-  AssertionError failure(String summary) {
+  public AssertionError failure(String summary) {
     var headline = "Not decided: " + reason(it -> ".skip(" + Plain.literal(it) + ")");
     var repeated = Plain.of(doubts().getFirst().sentence());
     var rest = summary.lines().filter(it -> !it.equals(repeated));

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.warn;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +11,7 @@ import tern.engine.text.Warning;
 import tern.engine.usercode.Watchdog;
 
 /// Tests whether two replays of the same steps look the same to the fuzzer.
-final class DeterminismCheck {
+public final class DeterminismCheck {
   private static final int MAX_FURTHER_REPLAYS = 20;
 
   private DeterminismCheck() {}
@@ -30,7 +30,7 @@ final class DeterminismCheck {
 
   /// Replays steps twice, and returns a doubt if the replays differ. If the first replay cannot
   /// take every step, the second may leave the walk in the same way by chance, so more follow.
-  static Optional<Warning> doubt(Subject subject, List<String> steps) {
+  public static Optional<Warning> doubt(Subject subject, List<String> steps) {
     var first = observe(subject, steps);
     boolean hasLeftWalk = first.stream().anyMatch(Observation::skipsStep);
     return Stream.generate(() -> observe(subject, steps))
@@ -51,7 +51,7 @@ final class DeterminismCheck {
   }
 
   /// Returns the clause that says that a subject is not deterministic.
-  static String diagnosis(Subject subject) {
+  public static String diagnosis(Subject subject) {
     boolean isMutable = subject.save() == null;
     return "the %s is not deterministic".formatted(isMutable ? "simulation" : "protocol");
   }

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.warn;
 
 import java.lang.reflect.Method;
 import java.util.Comparator;
@@ -13,10 +13,16 @@ import tern.checker.engine.NodeSystem;
 import tern.engine.actors.ActorNodes;
 import tern.engine.declare.PropertyLists;
 import tern.engine.system.Guard;
+import tern.harness.ActorSystem;
+import tern.harness.Assumes;
+import tern.harness.Fairness;
+import tern.harness.Promises;
+import tern.harness.Property;
+import tern.harness.Unreliable;
 
 /// Refuses a protocol with a declaration that would have no effect, since a check could then pass
 /// without testing what its author meant.
-final class IgnoredDeclarations {
+public final class IgnoredDeclarations {
   /// The interfaces without which Tern does not call a method such as `properties()`.
   private static final List<Class<?>> INTERFACES =
       List.of(Promises.class, Bounded.class, Assumes.class);
@@ -28,7 +34,7 @@ final class IgnoredDeclarations {
   private final Set<Assumption> missing;
 
   /// A kind of declaration other than a property.
-  enum Assumption {
+  public enum Assumption {
     FAIRNESS,
     BOUND
   }
@@ -45,7 +51,7 @@ final class IgnoredDeclarations {
   ///
   /// @param checked the properties that are checked, which may come from such a method
   /// @param missing the kinds of assumption that the check would use, but was not given
-  static <S> void refuse(
+  public static <S> void refuse(
       NodeSystem<S, ?, ?, ?> system, List<Property<S>> checked, Set<Assumption> missing) {
     var ignored =
         new IgnoredDeclarations(

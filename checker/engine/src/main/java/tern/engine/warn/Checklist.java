@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.warn;
 
 import java.util.Collection;
 import java.util.List;
@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Some things that should happen in a run, and whether each has. Thread-safe.
-final class Checklist {
+public final class Checklist {
   /// The kinds of thing, each with its text around a name.
-  enum Kind {
+  public enum Kind {
     /// A thing that its name describes, such as a step, a timer or a goal.
     NAMED("%s"),
     BUDGET("a use of the budget %s"),
@@ -35,19 +35,19 @@ final class Checklist {
     return list;
   }
 
-  void expect(String name) {
+  public void expect(String name) {
     expect(Kind.NAMED, name);
   }
 
-  void expect(Kind kind, String name) {
+  public void expect(Kind kind, String name) {
     hasHappened.putIfAbsent(new Item(kind, name), false);
   }
 
-  void tick(String name) {
+  public void tick(String name) {
     tick(Kind.NAMED, name);
   }
 
-  void tick(Kind kind, String name) {
+  public void tick(Kind kind, String name) {
     var item = new Item(kind, name);
     if (!hasHappened.getOrDefault(item, false)) { // spares the threads a shared write in each step
       hasHappened.put(item, true);
@@ -55,12 +55,12 @@ final class Checklist {
   }
 
   /// Adds the list of another run. A thing has happened if it has in either.
-  void addAll(Checklist other) {
+  public void addAll(Checklist other) {
     other.hasHappened.forEach((item, has) -> hasHappened.merge(item, has, Boolean::logicalOr));
   }
 
   /// Returns a copy, and empties this list.
-  Checklist take() {
+  public Checklist take() {
     var copy = new Checklist();
     copy.addAll(this);
     hasHappened.clear();
@@ -68,7 +68,7 @@ final class Checklist {
   }
 
   /// Returns the texts of the things that have not happened, sorted.
-  List<String> missing() {
+  public List<String> missing() {
     return hasHappened.entrySet().stream()
         .filter(it -> !it.getValue())
         .map(it -> it.getKey().kind.format.formatted(it.getKey().name))

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.warn;
 
 import static java.util.stream.Collectors.joining;
 
@@ -12,6 +12,7 @@ import tern.engine.Internal;
 import tern.engine.text.Doubt;
 import tern.engine.text.Plain;
 import tern.engine.text.Warning;
+import tern.harness.Copy;
 
 /// The properties and doubts that a user has left out of a question. The name `Served` also covers
 /// a family of properties such as `Served(1)`.
@@ -25,7 +26,7 @@ public record Skips(List<String> names, List<String> otherProperties) implements
     return new Skips(names.stream().distinct().toList(), List.of());
   }
 
-  Skips with(String name) {
+  public Skips with(String name) {
     return new Skips(
         of(Copy.with(names, Objects.requireNonNull(name, "name"))).names, otherProperties);
   }

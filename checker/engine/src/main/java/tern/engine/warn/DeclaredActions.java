@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.warn;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -11,6 +11,9 @@ import tern.engine.Internal;
 import tern.engine.actors.ActorNodes;
 import tern.engine.reflect.TypeCases;
 import tern.engine.text.Plain;
+import tern.harness.Actor;
+import tern.harness.ActorSystem;
+import tern.harness.Unreliable;
 
 /// Finds the actions that a protocol declares, so that a pass can name those that never happened.
 @Internal
@@ -44,7 +47,7 @@ public final class DeclaredActions {
   }
 
   /// Compares the actions of a protocol with those that a run has taken.
-  static Checklist compare(NodeSystem<?, ?, ?, ?> system, Set<String> taken) {
+  public static Checklist compare(NodeSystem<?, ?, ?, ?> system, Set<String> taken) {
     return Checklist.of(of(system, taken), taken);
   }
 
