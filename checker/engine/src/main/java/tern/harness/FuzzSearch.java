@@ -13,6 +13,7 @@ import tern.engine.fuzz.Campaign;
 import tern.engine.shrink.RawViolation;
 import tern.engine.shrink.ShrunkViolation;
 import tern.engine.shrink.Triage;
+import tern.engine.simulator.SimulationChecklists;
 import tern.engine.system.CurrentViolations;
 import tern.engine.system.Subject;
 import tern.engine.text.Plain;

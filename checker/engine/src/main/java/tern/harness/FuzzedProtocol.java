@@ -12,6 +12,8 @@ import tern.checker.engine.Strategy;
 import tern.engine.declare.PropertyLists;
 import tern.engine.fuzz.WalkSummary;
 import tern.engine.history.HistoryWatch;
+import tern.engine.simulator.CalmPhase;
+import tern.engine.simulator.DelayPolicy;
 import tern.engine.system.CurrentViolations;
 import tern.engine.system.Mistakes;
 import tern.engine.system.Subject;

@@ -15,6 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import tern.engine.Internal;
 import tern.engine.fuzz.WalkCount;
+import tern.engine.simulator.DelayPolicy;
+import tern.engine.simulator.SimulationChecklists;
 import tern.engine.text.OneLine;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;

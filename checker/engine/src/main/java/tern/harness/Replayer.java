@@ -19,6 +19,7 @@ import tern.engine.report.Paper;
 import tern.engine.report.TraceEnd;
 import tern.engine.shrink.RawViolation;
 import tern.engine.shrink.Shrinker;
+import tern.engine.simulator.MutableSubject;
 import tern.engine.system.Channels;
 import tern.engine.system.CurrentViolations;
 import tern.engine.system.Question;

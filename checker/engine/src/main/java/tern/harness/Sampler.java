@@ -14,6 +14,7 @@ import tern.engine.fuzz.SampledWalk;
 import tern.engine.fuzz.WalkSummary;
 import tern.engine.shrink.Cut;
 import tern.engine.shrink.Shrinker;
+import tern.engine.simulator.DelayPolicy;
 import tern.engine.system.Subject;
 import tern.engine.text.Warning;
 import tern.engine.warn.Checklist;

@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tern.engine.simulator.DelayPolicy;
 
 /// Tests correct code that waits for a task which the simulator delays.
 @SuppressWarnings("FutureReturnValueIgnored") // some tasks are observed by their effects

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Strategy;
 import tern.engine.history.HistoryWatch;
+import tern.engine.simulator.DelayPolicy;
 import tern.engine.warn.DeterminismCheck;
 
 /// Tests the warnings about a simulation, from [Fuzz] and from the [Sampler] that jqwik uses.

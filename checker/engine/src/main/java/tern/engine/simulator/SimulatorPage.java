@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,7 @@ import tern.engine.page.PageState.InFlightMessage;
 import tern.engine.page.PageTrace;
 import tern.engine.report.Happening.Fate;
 
-/// Turns the recorded steps of a [Simulator] into a trace for the browser page, by applying them to
+/// Turns the recorded steps of a `Simulator` into a trace for the browser page, by applying them to
 /// the fields of the nodes and to the messages in flight.
 final class SimulatorPage {
   /// The fields that the page shows for a node that is down.

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
@@ -28,7 +28,7 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.engine.text.Doubt;
 import tern.engine.text.Warning;
 
-/// A pool of one thread whose tasks run in the steps of a node; see [SimulatedNode#newExecutor].
+/// A pool of one thread whose tasks run in the steps of a node; see `SimulatedNode.newExecutor`.
 final class SimulatedExecutor extends AbstractExecutorService implements ScheduledExecutorService {
   /// The timeout, in nanoseconds, of a wait that is not meant to expire.
   private static final long FOREVER = Long.MAX_VALUE;

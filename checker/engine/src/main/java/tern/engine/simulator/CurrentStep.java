@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

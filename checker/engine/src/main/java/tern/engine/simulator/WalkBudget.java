@@ -1,4 +1,6 @@
-package tern.harness;
+package tern.engine.simulator;
+
+import tern.harness.Simulator;
 
 /// A [Simulator.Budget] with the units that one walk has left.
 final class WalkBudget implements Simulator.Budget {

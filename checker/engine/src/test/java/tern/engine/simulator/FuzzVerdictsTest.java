@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.Step;
+import tern.harness.Fuzz;
+import tern.harness.StateMachine;
 import tern.testing.TestSeed;
 
 /// A fuzzing run passes only what it has checked, and says when it could not fail.

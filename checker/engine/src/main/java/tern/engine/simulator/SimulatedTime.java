@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.engine.text.Text;
 
-/// The clock of a [Simulator], with the limit on the steps that only let time pass.
+/// The clock of a `Simulator`, with the limit on the steps that only let time pass.
 final class SimulatedTime {
   /// The least time that passes in the calm phase between the cause of a step and the step.
   static final Duration LATENCY = Duration.ofMillis(1);
@@ -27,7 +27,7 @@ final class SimulatedTime {
 
   private boolean hasWaited;
 
-  /// The limit that was given to [Simulator#waits], if any.
+  /// The limit that was given to `Simulator.waits`, if any.
   private @Nullable Duration longestWait;
 
   /// The time at which the calm phase began, or zero before that.
@@ -99,7 +99,7 @@ final class SimulatedTime {
         : 0;
   }
 
-  /// Whether a calm phase that reaches one of its limits has failed; see [Simulator#waits].
+  /// Whether a calm phase that reaches one of its limits has failed; see `Simulator.waits`.
   boolean mustRecoverInTime() {
     return !isObserved || !hasUndeclaredWait();
   }

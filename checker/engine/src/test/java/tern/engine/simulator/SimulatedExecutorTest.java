@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.MINUTES;
@@ -29,6 +29,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import tern.checker.engine.InvalidProtocolException;
+import tern.harness.Copy;
+import tern.harness.Fuzz;
+import tern.harness.SimulatedStep;
+import tern.harness.Verdict;
 
 @SuppressWarnings("FutureReturnValueIgnored") // most tasks are observed by their effects
 final class SimulatedExecutorTest {
@@ -391,7 +395,7 @@ final class SimulatedExecutorTest {
         context
             .endRun()
             .toString()
-            .contains("a step blocks in tern.harness.SimulatedExecutorTest"));
+            .contains("a step blocks in tern.engine.simulator.SimulatedExecutorTest"));
   }
 
   @Test

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import java.util.List;
 import java.util.Map;
@@ -14,9 +14,9 @@ import tern.engine.warn.Checklist.Kind;
 
 /// Notes which steps, timers, faults and types of message a simulation has, and which of them any
 /// walk has seen. Thread-safe.
-final class SimulationChecklists {
+public final class SimulationChecklists {
   /// Each way in which a task has failed. It is ticked once any walk reads the result.
-  final Checklist failures = new Checklist();
+  public final Checklist failures = new Checklist();
 
   private final Checklist actions = new Checklist();
 
@@ -32,7 +32,7 @@ final class SimulationChecklists {
   private final Set<Object> received = ConcurrentHashMap.newKeySet();
 
   /// Returns a doubt for each of some [#failures] that nobody has read.
-  static List<Warning> doubts(Checklist failures) {
+  public static List<Warning> doubts(Checklist failures) {
     return failures.missing().stream()
         .map(it -> Warning.doubt(Doubt.UNREAD_EXCEPTIONS, it))
         .toList();
@@ -113,7 +113,7 @@ final class SimulationChecklists {
   }
 
   /// Returns all that has been noted since the last call, apart from the `failures`.
-  Checklist takeActions() {
+  public Checklist takeActions() {
     sent.stream()
         .filter(it -> it.isRecord() || it.isEnum())
         .flatMap(TypeCases::withSiblings)

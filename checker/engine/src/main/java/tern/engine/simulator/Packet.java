@@ -1,12 +1,12 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import tern.engine.report.Happening;
 
-/// A message in flight in a [SimulatedNetwork].
+/// A message in flight in a `SimulatedNetwork`.
 ///
-/// @param kind the message's [kind][SimulatedNetwork#kinds]
+/// @param kind the message's kind
 /// @param fingerprint the content of the message as it was sent, if this walk compares messages
 /// @param due the time at which the message arrives in the calm phase
 /// @param description the message as a diagram shows it, or null while the fuzzer searches

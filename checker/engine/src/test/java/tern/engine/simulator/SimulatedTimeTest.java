@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -11,6 +11,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import tern.harness.Fuzz;
+import tern.harness.Schedule;
+import tern.harness.Simulator;
 
 /// Tests what traces and warnings say about simulated time.
 @SuppressWarnings("FutureReturnValueIgnored") // the tasks are observed by their effects

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -23,9 +23,12 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.engine.actors.StableText;
 import tern.engine.reflect.HashMixer;
+import tern.engine.simulator.DelayPolicy.Level;
 import tern.engine.system.Subject.Choice.Kind;
 import tern.engine.text.OneLine;
-import tern.harness.DelayPolicy.Level;
+import tern.harness.SimulatedNode;
+import tern.harness.SimulatedStep;
+import tern.harness.Simulator;
 
 /// A [SimulatedNode] of one walk, with its timers, its executors and its own steps.
 final class WalkNode implements SimulatedNode {

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,9 +19,9 @@ import tern.engine.text.Warning;
 ///
 /// At first all are allowed. Each walk that [WalkDelays] abandons lowers the level, until the wait
 /// that ended it turns out to have another cause. This class is thread-safe.
-final class DelayPolicy {
+public final class DelayPolicy {
   /// The delays that a step may cause. Each level includes those before it.
-  enum Level {
+  public enum Level {
     NONE,
     /// The step `Busy`, while a node's tasks and timers keep their order.
     IN_ORDER,
@@ -52,12 +52,12 @@ final class DelayPolicy {
   /// @param cause identifies the wait or the refusal that has led to it
   private record Limit(Object cause, Level level, Warning warning) {}
 
-  Level allowed() {
+  public Level allowed() {
     return allowed;
   }
 
   /// Keeps later walks from delays above a level, and adds a doubt with the reason.
-  synchronized void limit(Object cause, Level level, String reason, String remedy) {
+  public synchronized void limit(Object cause, Level level, String reason, String remedy) {
     unrelatedWaits.remove(cause);
     if (limits.stream().noneMatch(it -> it.cause.equals(cause) && !it.level.exceeds(level))) {
       var effect =
@@ -73,7 +73,7 @@ final class DelayPolicy {
   }
 
   /// Notes that a wait goes on although no task is delayed. This may lift its limits.
-  synchronized void noteUnrelated(Object wait) {
+  public synchronized void noteUnrelated(Object wait) {
     unrelatedWaits.add(wait);
     if (lifts.getOrDefault(wait, 0) < MAX_LIFTS && limits.removeIf(it -> it.cause.equals(wait))) {
       lifts.merge(wait, 1, Integer::sum);
@@ -85,12 +85,12 @@ final class DelayPolicy {
     return limits.stream().map(Limit::level).min(Comparator.naturalOrder()).orElse(Level.ALL);
   }
 
-  synchronized boolean isUnrelated(Object wait) {
+  public synchronized boolean isUnrelated(Object wait) {
     return unrelatedWaits.contains(wait);
   }
 
   /// Returns a doubt for each limit.
-  synchronized List<Warning> warnings() {
+  public synchronized List<Warning> warnings() {
     return limits.stream().map(Limit::warning).toList();
   }
 }

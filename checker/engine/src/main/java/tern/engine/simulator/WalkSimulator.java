@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -20,10 +20,11 @@ import tern.engine.system.Mistakes;
 import tern.engine.text.OneLine;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
+import tern.harness.Simulator;
 
 /// The [Simulator] of one walk, which lists the enabled steps and takes them.
 final class WalkSimulator implements Simulator {
-  /// The maximum number of [tasks][SimulatedNode#execute] in one step.
+  /// The maximum number of tasks in one step.
   private static final int MAX_TASKS = 1_000_000;
 
   final SimulatedTime time = new SimulatedTime();

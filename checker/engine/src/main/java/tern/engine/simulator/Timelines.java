@@ -1,9 +1,10 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import java.util.Arrays;
 import tern.engine.reflect.HashMixer;
+import tern.harness.SimulatedStep;
 
-/// Measures the coverage of a [Simulator] by the order of events at each node, after the timelines
+/// Measures the coverage of a `Simulator` by the order of events at each node, after the timelines
 /// of Mallory (Meng et al., 2023). A node's *reaction* is the kind of a step together with the
 /// kinds of message that the step sends. Node names play no part, so that nodes which only swap
 /// roles give nothing new.

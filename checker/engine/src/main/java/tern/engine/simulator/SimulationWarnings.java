@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,7 +21,7 @@ final class SimulationWarnings implements HistoryWatch {
   /// The name of a thread that has called the simulator although it does not run the walk.
   private volatile @Nullable String foreignThread;
 
-  /// Whether a walk has checked a [History].
+  /// Whether a walk has checked a `History`.
   private volatile boolean hasHistory;
 
   /// Whether an operation has completed in such a history.

@@ -1,12 +1,14 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import tern.engine.report.ValueFormat;
+import tern.engine.simulator.DelayPolicy.Level;
 import tern.engine.system.Subject.Choice.Kind;
-import tern.harness.DelayPolicy.Level;
+import tern.harness.Fault;
+import tern.harness.SimulatedStep;
 
-/// A step that a [Simulator] can take in its current state.
+/// A step that a `Simulator` can take in its current state.
 ///
 /// @param from the sender of the message that the step concerns, or null
 /// @param label the kind of that message, or the name of the timer or event; may be empty
@@ -122,7 +124,7 @@ record EnabledStep(
     return kind == Kind.FAULT ? verb() : verb() + " " + label;
   }
 
-  /// Returns the step's name, such as `Deliver(a, b, Ping) #2`. Corpora and calls of [Fuzz#replay]
+  /// Returns the step's name, such as `Deliver(a, b, Ping) #2`. Corpora and calls of `Fuzz.replay`
   /// store it, so its format must never change.
   String name() {
     if (event instanceof SimulatedStep.Local) {

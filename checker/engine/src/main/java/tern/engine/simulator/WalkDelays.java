@@ -1,13 +1,13 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
+import tern.engine.simulator.DelayPolicy.Level;
 import tern.engine.text.Doubt;
 import tern.engine.text.Warning;
-import tern.harness.DelayPolicy.Level;
 
 /// Tracks how one walk of a simulation has delayed tasks, and abandons the walk if the code cannot
 /// go on without them. Later walks then do without such delays.

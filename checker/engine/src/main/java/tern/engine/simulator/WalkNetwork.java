@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import static java.util.Objects.requireNonNull;
 
@@ -15,6 +15,10 @@ import tern.engine.actors.StableText;
 import tern.engine.report.Happening.Fate;
 import tern.engine.system.MutationFingerprint;
 import tern.engine.text.OneLine;
+import tern.harness.Fault;
+import tern.harness.SimulatedNetwork;
+import tern.harness.SimulatedNode;
+import tern.harness.Simulator;
 
 /// The [SimulatedNetwork] of one walk, with the messages in flight.
 final class WalkNetwork<M> implements SimulatedNetwork<M> {

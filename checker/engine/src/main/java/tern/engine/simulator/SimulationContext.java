@@ -1,16 +1,16 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import tern.engine.text.Warning;
 
-/// The state that all walks of mutable code share during one run of a [Fuzz]. Thread-safe.
-final class SimulationContext {
+/// The state that all walks of mutable code share during one run of a `Fuzz`. Thread-safe.
+public final class SimulationContext {
   /// Messages are compared in this many first walks, and then in one of this many. The number is
   /// prime, since a walk may create several networks as it begins.
   private static final int SAMPLING_PERIOD = 17;
 
-  final SimulationChecklists declared = new SimulationChecklists();
+  public final SimulationChecklists declared = new SimulationChecklists();
   volatile SimulationWarnings warnings = new SimulationWarnings();
   volatile DelayPolicy delayPolicy;
 
@@ -26,7 +26,7 @@ final class SimulationContext {
 
   private final AtomicLong networks = new AtomicLong();
 
-  SimulationContext(DelayPolicy delayPolicy) {
+  public SimulationContext(DelayPolicy delayPolicy) {
     this.delayPolicy = delayPolicy;
   }
 
@@ -37,12 +37,12 @@ final class SimulationContext {
   }
 
   /// Returns the warnings that hold however many walks follow, about threads and waits.
-  List<Warning> lastingWarnings() {
+  public List<Warning> lastingWarnings() {
     return warnings.list(delayPolicy.warnings()).filter(Warning::outlastsViolation).toList();
   }
 
   /// Returns the warnings of the run. The next run begins without any, and with all delays allowed.
-  List<Warning> endRun() {
+  public List<Warning> endRun() {
     var all = warnings.list(delayPolicy.warnings()).toList();
     warnings = new SimulationWarnings();
     delayPolicy = new DelayPolicy();

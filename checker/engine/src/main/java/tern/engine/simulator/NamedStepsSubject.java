@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,9 +16,11 @@ import tern.engine.report.ValueFormat;
 import tern.engine.system.Subject;
 import tern.engine.text.OneLine;
 import tern.engine.trace.ReplayedRun;
+import tern.harness.Property;
+import tern.harness.Simulation;
 
 /// Adapts a [Simulation] to the fuzzer's [Subject] interface.
-final class NamedStepsSubject<S extends Simulation> extends MutableSubject<S> {
+public final class NamedStepsSubject<S extends Simulation> extends MutableSubject<S> {
   /// The node to which every step belongs, as a simulation declares no nodes.
   private static final int ONLY_NODE = 0;
 
@@ -36,7 +38,7 @@ final class NamedStepsSubject<S extends Simulation> extends MutableSubject<S> {
   /// The enabled steps and the outline at the start of a walk.
   private record Beginning(List<Choice> enabled, String outline) {}
 
-  NamedStepsSubject(Supplier<S> start, List<Property<S>> invariants, SimulationContext context) {
+  public NamedStepsSubject(Supplier<S> start, List<Property<S>> invariants, SimulationContext context) {
     super(invariants, context);
     this.start = start;
   }
@@ -111,7 +113,7 @@ final class NamedStepsSubject<S extends Simulation> extends MutableSubject<S> {
   }
 
   /// Replays the named steps on a fresh simulation.
-  ReplayedRun<S, String> run(List<String> steps) {
+  public ReplayedRun<S, String> run(List<String> steps) {
     reset();
     var outlines = new ArrayList<>(List.of(lastOutline));
     for (int i = 0; i < steps.size(); i++) {

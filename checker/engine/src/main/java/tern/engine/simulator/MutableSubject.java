@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import java.util.List;
 import java.util.Objects;
@@ -7,11 +7,12 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.engine.system.CurrentViolations;
 import tern.engine.system.Subject;
+import tern.harness.Property;
 import tern.harness.Property.Kind;
 
 /// A [Subject] whose states cannot be copied, so that each walk has an instance of its own. It has
 /// no steps until it is reset.
-abstract class MutableSubject<S> implements Subject {
+public abstract class MutableSubject<S> implements Subject {
   /// The property name under which an exception of the system itself is reported.
   private static final String NO_PROPERTY = "";
 
@@ -20,7 +21,7 @@ abstract class MutableSubject<S> implements Subject {
   final CurrentViolations violated = new CurrentViolations();
 
   /// Whether the walks take a user's stored steps, and not random ones.
-  boolean isReplay;
+  public boolean isReplay;
 
   /// The instance of the current walk, or null if the walk has ended or could not begin.
   private @Nullable S instance;

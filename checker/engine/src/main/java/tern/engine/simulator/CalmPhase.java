@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -16,10 +16,11 @@ import tern.engine.text.Text;
 import tern.engine.text.Warning;
 import tern.engine.usercode.Watchdog;
 import tern.engine.warn.Skips;
+import tern.harness.Property;
 
-/// The settings and the scheduler of the calm phase; see [Fuzz#afterCalm]. The phase always takes
+/// The settings and the scheduler of the calm phase; see `Fuzz.afterCalm`. The phase always takes
 /// the fair step that has been due for longest, so it needs no choices, and no step is starved.
-final class CalmPhase<S> {
+public final class CalmPhase<S> {
   private static final int DEFAULT_MAX_STEPS = 10_000;
 
   private List<Property<S>> goals = List.of();
@@ -43,22 +44,22 @@ final class CalmPhase<S> {
   }
 
   /// Returns the properties that must become true.
-  List<Property<S>> goals() {
+  public List<Property<S>> goals() {
     return goals;
   }
 
-  void addGoal(Property<S> goal) {
+  public void addGoal(Property<S> goal) {
     goals = PropertyLists.union(goals, List.of(goal));
   }
 
-  void setMaxSteps(int steps) {
+  public void setMaxSteps(int steps) {
     if (steps < 1) {
       throw new IllegalArgumentException("calmSteps must be at least 1: " + steps);
     }
     maxSteps = steps;
   }
 
-  void setMaxTime(Duration time) {
+  public void setMaxTime(Duration time) {
     if (!time.isPositive()) {
       throw new IllegalArgumentException("calmTime must be more than 0");
     }
@@ -66,7 +67,7 @@ final class CalmPhase<S> {
   }
 
   /// Returns a copy without the skipped goals, which later changes of the settings do not affect.
-  CalmPhase<S> copy(Skips skips) {
+  public CalmPhase<S> copy(Skips skips) {
     var copy = new CalmPhase<S>();
     copy.goals = goals.stream().filter(it -> !skips.covers(it.name())).toList();
     copy.maxSteps = maxSteps;
@@ -76,14 +77,14 @@ final class CalmPhase<S> {
   }
 
   /// Returns a copy that also has warnings of its own.
-  CalmPhase<S> separate() {
+  public CalmPhase<S> separate() {
     var copy = copy(Skips.NONE);
     copy.seen = ConcurrentHashMap.newKeySet();
     return copy;
   }
 
   /// Returns a warning if the phases since the last call have left a goal undecided or untested.
-  Optional<Warning> takeWarning() {
+  public Optional<Warning> takeWarning() {
     var all = Set.copyOf(seen);
     seen.clear();
     if (all.contains(Seen.UNDECIDED)) {

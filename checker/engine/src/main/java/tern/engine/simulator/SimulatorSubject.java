@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,12 +17,15 @@ import tern.engine.report.ValueFormat;
 import tern.engine.system.Subject;
 import tern.engine.system.TimedSubject;
 import tern.engine.trace.ReplayedRun;
+import tern.harness.Property;
+import tern.harness.SimulatedStep;
+import tern.harness.Simulator;
 
 /// Adapts code that runs in a [Simulator] to the fuzzer's [Subject] interface. Three steps are not
 /// listed: the choice of a seed, a wait, and the calm phase. As these have too many variants to
 /// list, [#find] creates one on request. The one requested last has the index after the listed
 /// steps. The same holds for a step whose [delays][DelayPolicy] are no longer allowed.
-final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubject {
+public final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubject {
   private static final String CALM = "Calm";
 
   private static final Pattern SEED = Pattern.compile("Seed\\((0|[1-9]\\d{0,8})\\)");
@@ -113,7 +116,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
     }
   }
 
-  SimulatorSubject(
+  public SimulatorSubject(
       Function<Simulator, S> start,
       List<Property<S>> invariants,
       CalmPhase<S> calmPhase,
@@ -471,7 +474,7 @@ final class SimulatorSubject<S> extends MutableSubject<S> implements TimedSubjec
 
   /// Replays the named steps on a fresh simulation, and records them for a diagram. Stops early if
   /// the walk is abandoned.
-  ReplayedRun<S, SimulatedStep> run(List<String> steps) {
+  public ReplayedRun<S, SimulatedStep> run(List<String> steps) {
     var events = new ArrayList<SimulatedStep>();
     recorder = new SimulatorRecorder();
     try {

@@ -1,4 +1,4 @@
-package tern.harness;
+package tern.engine.simulator;
 
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -27,8 +27,9 @@ import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.trace.Differences;
 import tern.engine.trace.StateLines;
+import tern.harness.SimulatedNode;
 
-/// Records the steps of a [Simulator] during a replay, for a [SequenceDiagram] and for a
+/// Records the steps of a `Simulator` during a replay, for a [SequenceDiagram] and for a
 /// [SimulatorPage].
 final class SimulatorRecorder {
   /// The number of steps of the calm phase that are drawn after the last [#highlight].
