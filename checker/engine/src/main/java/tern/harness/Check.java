@@ -14,9 +14,14 @@ import tern.engine.Internal;
 import tern.engine.declare.PropertyLists;
 import tern.engine.explore.EarlyStop;
 import tern.engine.explore.Limits;
+import tern.engine.run.CheckListener;
+import tern.engine.run.CheckPlan;
+import tern.engine.run.CheckRun;
+import tern.engine.run.LimitAdvice.Caller;
+import tern.engine.run.SearchSpace;
+import tern.engine.run.Trial;
 import tern.engine.system.Question;
 import tern.engine.warn.Skips;
-import tern.harness.LimitAdvice.Caller;
 
 /// Model-checks a protocol: explores every reachable state and checks safety and liveness
 /// properties.
@@ -40,7 +45,8 @@ public final class Check<S, E> {
 
   final CheckPlan<S, E> plan;
 
-  Check(CheckPlan<S, E> plan) {
+  @Internal
+  public Check(CheckPlan<S, E> plan) {
     this.plan = plan;
   }
 

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.engine.Internal;
 import tern.engine.declare.ObservedStep;
 import tern.engine.liveness.LivenessProblem.Condition;
 import tern.engine.system.PropertyGuard;
@@ -207,7 +208,8 @@ public final class Fairness<T> {
   }
 
   /// Returns the condition that a step belongs to, or null if the step is not chosen.
-  @Nullable Condition condition(ObservedStep step) {
+  @Internal
+  public @Nullable Condition condition(ObservedStep step) {
     if (!chosen.test(step)) {
       return null;
     }

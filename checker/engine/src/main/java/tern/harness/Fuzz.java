@@ -15,6 +15,15 @@ import tern.engine.fuzz.CampaignSettings;
 import tern.engine.fuzz.CampaignStatistics;
 import tern.engine.fuzz.CorpusDirectory;
 import tern.engine.fuzz.RemoteBatch;
+import tern.engine.run.FuzzListener;
+import tern.engine.run.FuzzOutcome;
+import tern.engine.run.FuzzPlan;
+import tern.engine.run.FuzzSearch;
+import tern.engine.run.FuzzedProtocol;
+import tern.engine.run.ReplayedSchedule;
+import tern.engine.run.Sampler;
+import tern.engine.run.SystemUnderTest;
+import tern.engine.run.Trial;
 import tern.engine.shrink.Triage;
 import tern.engine.simulator.CalmPhase;
 import tern.engine.simulator.DelayPolicy;
@@ -38,7 +47,8 @@ public final class Fuzz<S, E> {
   final FuzzedProtocol<S, E> fuzzed;
   private final FuzzPlan plan = new FuzzPlan();
 
-  Fuzz(SystemUnderTest<S, E> system, List<Property<S>> declared) {
+  @Internal
+  public Fuzz(SystemUnderTest<S, E> system, List<Property<S>> declared) {
     this.fuzzed = new FuzzedProtocol<>(system, declared);
   }
 

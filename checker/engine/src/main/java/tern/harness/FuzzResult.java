@@ -8,6 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import tern.engine.Internal;
 import tern.engine.report.FailureReport;
+import tern.engine.run.FuzzedProtocol;
+import tern.engine.run.ReplayedSchedule;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;

@@ -9,6 +9,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.engine.Internal;
 import tern.engine.explore.StateGraph;
+import tern.engine.run.Decisions;
+import tern.engine.run.LimitAdvice;
+import tern.engine.run.LimitAdviser;
+import tern.engine.run.ResultRemarks;
+import tern.engine.run.ResultText;
 import tern.engine.system.Question;
 import tern.engine.text.Doubt;
 import tern.engine.text.Warning;
@@ -31,7 +36,8 @@ public final class Result<S, E> {
   @Internal
   public record Failure(int state, RuntimeException error) {}
 
-  Result(
+  @Internal
+  public Result(
       StateGraph<S, E> graph,
       Decisions<S, E> decisions,
       ResultRemarks remarks,
@@ -99,7 +105,8 @@ public final class Result<S, E> {
   }
 
   /// Returns the warnings, without the doubts that the line with the counts states.
-  Judgement remarks() {
+  @Internal
+  public Judgement remarks() {
     return new Judgement(!violations().isEmpty(), remarks.warnings(), remarks.skips());
   }
 
@@ -207,7 +214,8 @@ public final class Result<S, E> {
   }
 
   /// Returns the names of the reachability goals.
-  List<String> goals() {
+  @Internal
+  public List<String> goals() {
     return graph.questions().stream()
         .filter(it -> it.kind() == Question.Kind.REACH)
         .map(Question::name)

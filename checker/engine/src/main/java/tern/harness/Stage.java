@@ -20,6 +20,8 @@ import tern.engine.explore.StateGraph;
 import tern.engine.page.TraceFiles;
 import tern.engine.report.Paper;
 import tern.engine.report.TraceEnd;
+import tern.engine.run.BriefFailure;
+import tern.engine.run.Questions;
 import tern.engine.system.Guard;
 import tern.engine.system.Mistakes;
 import tern.engine.text.Plain;

@@ -1,9 +1,11 @@
 package tern.harness;
 
 import java.util.Optional;
+import tern.engine.Internal;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
 import tern.engine.explore.Stop;
+import tern.engine.run.LimitAdvice;
 import tern.engine.text.Text;
 
 /// Thrown when a [Check] reaches a limit before it has explored all states or found a violation.
@@ -12,7 +14,8 @@ public final class UnboundedException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   /// Creates the exception for a time limit that has passed during the check of liveness.
-  UnboundedException() {
+  @Internal
+  public UnboundedException() {
     super("the time limit has passed before liveness was decided; raise it");
   }
 

@@ -23,7 +23,8 @@ public final class Violation<S, E> {
   private final Function<Paper, String> text;
 
   /// Saves the trace, and returns the lines that say how to open it.
-  final Supplier<String> save;
+  @Internal
+  public final Supplier<String> save;
 
   /// Creates a violation whose trace no test saves.
   ///
@@ -38,7 +39,8 @@ public final class Violation<S, E> {
     this(property, what, path, cycle, text, () -> "");
   }
 
-  Violation(
+  @Internal
+  public Violation(
       String property,
       String what,
       Path<S, E> path,

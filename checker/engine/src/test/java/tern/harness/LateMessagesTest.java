@@ -11,7 +11,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/// Tests that both [Fuzz] and a [Sampler] find the bugs that need one message to be slow.
+/// Tests that both [Fuzz] and a `Sampler` find the bugs that need one message to be slow.
 final class LateMessagesTest {
   /// Closes after 10 seconds, and flushes each write after 1 second.
   private static final class Session {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tern.checker.engine.Step;
+import tern.engine.run.CheckListener;
 import tern.engine.usercode.OptionalWork;
 import tern.engine.usercode.Watchdog;
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Step;
+import tern.engine.run.JqwikSummary;
 
 /// Tests what [Check], [Fuzz] and a jqwik property print when they pass.
 @Isolated // reads standard error

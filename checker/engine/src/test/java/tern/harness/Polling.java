@@ -7,17 +7,17 @@ import java.util.function.BiConsumer;
 /// ignores later answers, and two losses leave it waiting forever.
 ///
 /// @param more declares the faults and the properties, given the monitor
-record Polling(BiConsumer<Actors<Polling.Message>, ActorGroup<Polling.Watch>> more)
+public record Polling(BiConsumer<Actors<Polling.Message>, ActorGroup<Polling.Watch>> more)
     implements ActorSystem<Polling.Message> {
-  static final int POLLS = 4;
+  public static final int POLLS = 4;
 
-  sealed interface Message {}
+  public sealed interface Message {}
 
   record Poll(int number) implements Message {}
 
   record Reading(int number) implements Message {}
 
-  record Watch(int number, Set<Address> heard) {}
+  public record Watch(int number, Set<Address> heard) {}
 
   private record Monitor() implements Actor<Watch, Message> {
     @Override

@@ -36,10 +36,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Strategy;
 import tern.engine.history.HistoryWatch;
+import tern.engine.run.JqwikSummary;
 import tern.engine.simulator.DelayPolicy;
 import tern.engine.warn.DeterminismCheck;
 
-/// Tests the warnings about a simulation, from [Fuzz] and from the [Sampler] that jqwik uses.
+/// Tests the warnings about a simulation, from [Fuzz] and from the `Sampler` that jqwik uses.
 @Isolated // reads standard error
 final class SimulationWarningsTest {
   private static final int STEPS = 20;

@@ -26,6 +26,8 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StaleReport;
 import tern.engine.explore.Stop;
+import tern.engine.run.CheckListener;
+import tern.engine.run.LimitAdvice;
 
 /// The results of [Check#dropStaleMessages] on small systems, each made for one rule.
 class StaleMessagesTest {

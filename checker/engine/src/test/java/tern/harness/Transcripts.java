@@ -8,13 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Compares printed reports with recorded files. With `-Drewrite=true`, it records them again.
-final class Transcripts {
+public final class Transcripts {
   private static final Path DIRECTORY = Path.of("src/test/resources/transcripts");
 
   private Transcripts() {}
 
   /// Asserts that the text of `report`, with a further line break, is the content of `NAME.txt`.
-  static void assertTranscript(String name, Object report) {
+  public static void assertTranscript(String name, Object report) {
     var file = DIRECTORY.resolve(name + ".txt");
     var text = report + "\n";
     try {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.engine.InvalidProtocolException;
+import tern.engine.run.JqwikSummary;
 import tern.engine.text.Doubt;
 
 /// Tests that a check passes only if it has decided all that was asked.

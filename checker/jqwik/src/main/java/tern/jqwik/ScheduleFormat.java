@@ -2,7 +2,7 @@ package tern.jqwik;
 
 import net.jqwik.api.SampleReportingFormat;
 import tern.engine.Internal;
-import tern.harness.ReplayedSchedule;
+import tern.engine.run.ReplayedSchedule;
 
 /// Keeps jqwik's report from repeating the diagram that an error shows. jqwik finds this class as a
 /// service.

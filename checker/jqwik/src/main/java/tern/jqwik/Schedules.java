@@ -11,10 +11,10 @@ import net.jqwik.api.ShrinkingDistance;
 import net.jqwik.api.lifecycle.Lifespan;
 import net.jqwik.api.lifecycle.Store;
 import tern.checker.engine.NodeSystem;
+import tern.engine.run.JqwikSummary;
+import tern.engine.run.ReplayedSchedule;
+import tern.engine.run.Sampler;
 import tern.harness.Fuzz;
-import tern.harness.JqwikSummary;
-import tern.harness.ReplayedSchedule;
-import tern.harness.Sampler;
 import tern.harness.Schedule;
 
 /// A jqwik generator of random schedules of a protocol. Schedules shrink by whole steps. A plain

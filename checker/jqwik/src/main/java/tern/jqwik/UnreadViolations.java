@@ -11,7 +11,7 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 import net.jqwik.api.lifecycle.Store;
 import tern.checker.engine.InvalidProtocolException;
 import tern.engine.Internal;
-import tern.harness.JqwikSummary;
+import tern.engine.run.JqwikSummary;
 
 /// Fails a property that has passed although one of its [Schedules] has a violation that it never
 /// read, or although a doubt leaves it not decided. jqwik finds this hook as a service.

@@ -5,11 +5,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import tern.engine.fuzz.CampaignStatistics;
+import tern.engine.run.FuzzFinding;
+import tern.engine.run.FuzzOutcome;
 import tern.engine.shrink.ShrunkViolation;
 import tern.engine.text.Text;
 import tern.harness.Fuzz;
-import tern.harness.FuzzFinding;
-import tern.harness.FuzzOutcome;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -11,15 +11,15 @@ import tern.checker.binding.report.PropertyCase;
 import tern.checker.binding.report.PropertyCase.Outcome;
 import tern.checker.binding.report.ResultJson;
 import tern.engine.report.Paper;
+import tern.engine.run.LimitAdvice;
+import tern.engine.run.ResultText;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
 import tern.engine.warn.Judgement;
-import tern.harness.LimitAdvice;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
 import tern.harness.Result;
-import tern.harness.ResultText;
 import tern.harness.Violation;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.engine.Step;
+import tern.engine.run.JqwikSummary;
 import tern.harness.Fuzz;
-import tern.harness.JqwikSummary;
 import tern.harness.StateMachine;
 
 /// Tests that `tern fuzz`, [Fuzz] and the sampler that jqwik uses give the same warnings about a

@@ -14,9 +14,9 @@ import tern.engine.explore.Explorer;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
 import tern.engine.page.PageStates;
+import tern.engine.run.Questions;
 import tern.engine.system.Question;
 import tern.harness.Property.Kind;
-import tern.harness.Questions;
 
 /// A search by the explorer for a goal of the browser page.
 ///

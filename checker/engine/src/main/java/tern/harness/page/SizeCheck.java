@@ -10,9 +10,9 @@ import tern.engine.explore.ExploreProgress;
 import tern.engine.explore.Explorer;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
+import tern.engine.run.Questions;
 import tern.engine.text.Text;
 import tern.harness.Property;
-import tern.harness.Questions;
 
 /// Finds out whether a protocol fits a page. It runs the explorer, which is much faster than the
 /// description of each state for the page.

@@ -27,6 +27,7 @@ import tern.checker.engine.Strategy;
 import tern.engine.explore.Limits;
 import tern.engine.fuzz.Campaign;
 import tern.engine.fuzz.CampaignSettings;
+import tern.engine.run.Questions;
 import tern.engine.shrink.Shrinker;
 import tern.engine.system.Subject;
 import tern.engine.walk.LivenessWatch;
@@ -37,7 +38,6 @@ import tern.harness.Check;
 import tern.harness.Fuzz;
 import tern.harness.Machine;
 import tern.harness.Property;
-import tern.harness.Questions;
 import tern.harness.StateMachine;
 
 /// The fuzzer's direct path for a state machine behaves like its path for any other system.

@@ -13,8 +13,8 @@ import tern.engine.explore.DistributedSystem;
 import tern.engine.explore.DistributedSystem.Value;
 import tern.engine.explore.SharedCounts;
 import tern.engine.explore.SharedCounts.Witness;
+import tern.engine.run.SearchSpace;
 import tern.engine.system.Encoding;
-import tern.harness.SearchSpace;
 
 /// One process's view of a search: the finished levels that it has read, and a system that has the
 /// ids of their values.

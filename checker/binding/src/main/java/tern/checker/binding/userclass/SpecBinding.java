@@ -19,13 +19,13 @@ import tern.checker.tlc.TlcJar;
 import tern.checker.value.SpecState;
 import tern.engine.explore.Limits;
 import tern.engine.report.TraceEnd;
+import tern.engine.run.Trial;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
 import tern.engine.warn.Skips;
 import tern.harness.Check;
 import tern.harness.Fault;
-import tern.harness.Trial;
 import tern.tla.UserError;
 
 /// The binding of a user's TLA+ spec, which TLC evaluates.

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tern.checker.binding.TraceView;
+import tern.engine.run.FuzzFinding;
 import tern.engine.shrink.Causes;
 import tern.engine.shrink.Shrinker;
 import tern.engine.shrink.Triage;
 import tern.engine.text.Warning;
 import tern.engine.warn.Skips;
 import tern.harness.Fault;
-import tern.harness.FuzzFinding;
 import tern.harness.Property;
 import tern.tla.UserError;
 

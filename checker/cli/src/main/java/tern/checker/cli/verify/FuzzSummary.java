@@ -11,11 +11,11 @@ import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.verdict.Bounds;
 import tern.checker.value.SpecState;
 import tern.engine.fuzz.UnrepeatedViolation;
+import tern.engine.run.FuzzFinding;
+import tern.engine.run.FuzzOutcome;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.harness.Fault;
-import tern.harness.FuzzFinding;
-import tern.harness.FuzzOutcome;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The end of the report of a [FuzzRun]: its violations with their failing parts, its counts, and

@@ -15,11 +15,11 @@ import tern.checker.ceph.verdict.Established;
 import tern.checker.cli.command.ModelOptions;
 import tern.engine.fuzz.CampaignSettings;
 import tern.engine.fuzz.CampaignStatistics;
+import tern.engine.run.FuzzListener;
 import tern.engine.shrink.RawViolation;
 import tern.engine.text.Text;
 import tern.engine.warn.Judgement;
 import tern.harness.Fuzz;
-import tern.harness.FuzzListener;
 import tern.kernel.cluster.Cluster;
 import tern.tla.trace.TraceHeader;
 
