@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.engine.explore.Limits;
+import tern.engine.serve.PageGraph;
+import tern.engine.serve.ServedGraph;
 import tern.harness.ActorEvent;
 import tern.harness.Check;
 import tern.harness.Violation;
 import tern.harness.World;
-import tern.harness.page.PageGraph;
-import tern.harness.page.ServedGraph;
 import tools.jackson.databind.JsonNode;
 
 /// Crosses each kind of property and step with the page's **Find** and with a lesson's goal, on

@@ -24,6 +24,9 @@ import tern.checker.engine.Step;
 import tern.engine.explore.Limits;
 import tern.engine.page.PageTrace;
 import tern.engine.report.TraceEnd;
+import tern.engine.serve.PageGraph;
+import tern.engine.serve.ServedGraph;
+import tern.engine.serve.TooLargeForPageException;
 import tern.examples.LeaseLock;
 import tern.examples.actors.AbdRegister;
 import tern.examples.actors.RaftElection;
@@ -37,9 +40,6 @@ import tern.harness.Fault;
 import tern.harness.Property;
 import tern.harness.StateMachine;
 import tern.harness.Unreliable;
-import tern.harness.page.PageGraph;
-import tern.harness.page.ServedGraph;
-import tern.harness.page.TooLargeForPageException;
 
 /// Tests the graphs that the page gets of a user's protocol.
 final class PageGraphTest {

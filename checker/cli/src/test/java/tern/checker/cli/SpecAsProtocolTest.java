@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tern.checker.binding.userclass.SpecBinding;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.tlc.TlcJar;
-import tern.harness.page.ServedGraph;
+import tern.engine.serve.ServedGraph;
 
 /// Tests the commands that take a TLA+ spec without a Java class.
 final class SpecAsProtocolTest {

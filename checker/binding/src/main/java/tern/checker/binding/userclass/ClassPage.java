@@ -7,9 +7,9 @@ import java.net.URLEncoder;
 import java.util.List;
 import tern.checker.binding.PageStart;
 import tern.checker.binding.TraceView;
-import tern.harness.page.PageGraph;
-import tern.harness.page.StepNotEnabledException;
-import tern.harness.page.TooLargeForPageException;
+import tern.engine.serve.PageGraph;
+import tern.engine.serve.StepNotEnabledException;
+import tern.engine.serve.TooLargeForPageException;
 import tern.tla.UserError;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -8,9 +8,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.SpecState;
+import tern.engine.serve.PageGoal;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
-import tern.harness.page.PageGoal;
 import tern.tla.UserError;
 
 /// A predicate that a user writes on a class or spec. It may name the state's variables, the

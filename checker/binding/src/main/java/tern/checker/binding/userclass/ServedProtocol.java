@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.binding.PageStart;
 import tern.checker.binding.TraceView;
 import tern.engine.explore.Limits;
+import tern.engine.serve.ServedGraph;
+import tern.engine.serve.StepNotEnabledException;
+import tern.engine.serve.TooLargeForPageException;
 import tern.engine.usercode.HangException;
 import tern.engine.usercode.Watchdog;
-import tern.harness.page.ServedGraph;
-import tern.harness.page.StepNotEnabledException;
-import tern.harness.page.TooLargeForPageException;
 import tern.tla.UserError;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -9,9 +9,9 @@ import tern.checker.binding.userclass.ClassPredicate;
 import tern.checker.binding.userclass.Spelling;
 import tern.checker.binding.userclass.UserBinding;
 import tern.checker.cli.lesson.UncheckedTask.Entry;
-import tern.harness.page.PageGraph;
-import tern.harness.page.StepNotEnabledException;
-import tern.harness.page.TooLargeForPageException;
+import tern.engine.serve.PageGraph;
+import tern.engine.serve.StepNotEnabledException;
+import tern.engine.serve.TooLargeForPageException;
 import tern.tla.UserError;
 
 /// The solver for all tasks on one class with the same settings. They share a graph.

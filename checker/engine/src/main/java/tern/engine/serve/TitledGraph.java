@@ -1,4 +1,4 @@
-package tern.harness.page;
+package tern.engine.serve;
 
 import static java.util.Collections.unmodifiableMap;
 import static java.util.Comparator.comparing;

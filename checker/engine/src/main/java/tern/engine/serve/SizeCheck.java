@@ -1,6 +1,6 @@
-package tern.harness.page;
+package tern.engine.serve;
 
-import static tern.harness.page.TitledGraph.MAX_STATES;
+import static tern.engine.serve.TitledGraph.MAX_STATES;
 
 import java.time.Duration;
 import java.util.List;

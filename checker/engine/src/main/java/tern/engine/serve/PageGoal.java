@@ -1,4 +1,4 @@
-package tern.harness.page;
+package tern.engine.serve;
 
 import java.util.function.Predicate;
 
