@@ -10,11 +10,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.Choice;
-import tern.checker.tlc.wire.ActionSignature;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
 import tern.spec.DriverClass.Command;
+import tern.tla.wire.ActionSignature;
 
 /// The parameters by which a method takes the values that its action binds with `\E`. They follow
 /// the action's inputs, and are matched by name if the action binds all their names, and otherwise

@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.JavaValues;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.wire.ActionSignature;
 import tern.checker.value.Value;
 import tern.engine.reflect.ClosedPackageException;
 import tern.tla.UserError;
+import tern.tla.wire.ActionSignature;
 
 /// The methods of a driver's class, which are found and called by reflection.
 final class DriverMethods {

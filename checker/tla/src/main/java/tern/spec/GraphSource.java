@@ -10,11 +10,11 @@ import tern.checker.conform.SpecEvaluator;
 import tern.checker.tlc.NamedStep;
 import tern.checker.tlc.SpecOutline;
 import tern.checker.tlc.TraceStep;
-import tern.checker.tlc.wire.ActionSignature;
-import tern.checker.tlc.wire.PropertyShape;
-import tern.checker.tlc.wire.StepDetail;
 import tern.checker.value.Value;
 import tern.engine.text.Warning;
+import tern.tla.wire.ActionSignature;
+import tern.tla.wire.PropertyShape;
+import tern.tla.wire.StepDetail;
 
 /// The spec behind a [LazyGraph]: a TLA+ module, or steps that Java code supplies. The graph's lock
 /// guards the answers that a source caches.

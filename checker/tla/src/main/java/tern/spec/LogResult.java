@@ -8,8 +8,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tern.checker.conform.SpecEvaluator;
 import tern.checker.tlc.TlcException;
-import tern.checker.tlc.wire.PropertyShape;
-import tern.checker.tlc.wire.Remark;
 import tern.engine.Internal;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
@@ -24,6 +22,8 @@ import tern.tla.log.RejectedLine;
 import tern.tla.log.SpecSearch;
 import tern.tla.support.TextFiles;
 import tern.tla.trace.TraceFormatException;
+import tern.tla.wire.PropertyShape;
+import tern.tla.wire.Remark;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -12,10 +12,10 @@ import tern.checker.tlc.GraphListener;
 import tern.checker.tlc.SpecOutline;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.Verdict;
-import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
 import tern.engine.explore.Limits;
 import tern.harness.Property;
+import tern.tla.wire.Fault;
 
 /// Explores a user's protocol during one run of TLC, and passes TLC's states to a [Conformance].
 ///

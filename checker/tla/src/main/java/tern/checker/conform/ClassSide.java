@@ -17,7 +17,6 @@ import tern.checker.tlc.SpecOutline;
 import tern.checker.tlc.SpecStep;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TraceStep;
-import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
 import tern.engine.explore.LazyStateGraph;
 import tern.engine.explore.Limits;
@@ -25,6 +24,7 @@ import tern.engine.explore.MergeCheck;
 import tern.engine.system.PropertyGuard;
 import tern.engine.system.Question;
 import tern.harness.Property;
+import tern.tla.wire.Fault;
 
 /// A user's protocol as one side of a comparison: its states as far as they have been expanded, their
 /// translation, and the differences from the spec that its bounds allow.

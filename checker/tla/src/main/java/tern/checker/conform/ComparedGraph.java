@@ -15,12 +15,12 @@ import tern.checker.conform.JavaGraph.Edge;
 import tern.checker.tlc.Expansion;
 import tern.checker.tlc.SpecStep;
 import tern.checker.tlc.TlcException;
-import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
 import tern.engine.explore.Limits;
 import tern.engine.system.ExplorationException;
 import tern.harness.Property;
 import tern.tla.config.ConfigFile;
+import tern.tla.wire.Fault;
 
 /// The states in which a replay has compared a protocol with its spec. It grows only along steps that
 /// TLC has computed and the protocol has matched, so no value is converted from TLA+ to Java.

@@ -18,9 +18,9 @@ import tern.checker.tlc.GraphListener;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TraceStep;
 import tern.checker.tlc.Verdict;
-import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
 import tern.engine.explore.StateGraph;
+import tern.tla.wire.Fault;
 
 /// Compares the state graph of the Java side, which is Tern's kernel or a user's class, with the
 /// graph that TLC reports. It proceeds state by state, and stops at the first difference.

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.wire.Fault;
 import tern.engine.text.Shell;
 import tern.tla.config.ConfigFile;
 import tern.tla.support.TextFiles;
+import tern.tla.wire.Fault;
 
 /// Adds advice to TLC's errors about a missing module, a Unicode operator, or a PlusCal algorithm
 /// without its translation. It also rewords the errors in [ValueModules].

@@ -14,7 +14,6 @@ import tern.checker.tlc.SpecRemarks;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.Verdict;
-import tern.checker.tlc.wire.Remark;
 import tern.harness.Assumes;
 import tern.harness.Fairness;
 import tern.harness.Property;
@@ -24,6 +23,7 @@ import tern.tla.config.ConfigFile;
 import tern.tla.config.ConfigToken;
 import tern.tla.syntax.Declaration;
 import tern.tla.syntax.ParsedSpec;
+import tern.tla.wire.Remark;
 
 /// Works out the [ComparisonScope] of a user's protocol from its spec and the spec's configuration.
 record ScopeFinder(

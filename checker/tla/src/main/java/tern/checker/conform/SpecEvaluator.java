@@ -20,7 +20,6 @@ import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcOptions;
 import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.TlcSpec;
-import tern.checker.tlc.wire.PropertyShape;
 import tern.checker.value.Value;
 import tern.engine.Internal;
 import tern.tla.UserError;
@@ -28,6 +27,7 @@ import tern.tla.config.ConfigFile;
 import tern.tla.syntax.Declaration;
 import tern.tla.syntax.Declaration.Kind;
 import tern.tla.syntax.ParsedSpec;
+import tern.tla.wire.PropertyShape;
 
 /// A user's spec with its configuration, evaluated state by state. TLC starts with the first
 /// question, and again with the first one after [#close].

@@ -14,10 +14,10 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcSpec;
-import tern.checker.tlc.wire.SpecLocation;
 import tern.tla.UserError;
 import tern.tla.support.Cleanup;
 import tern.tla.support.TextFiles;
+import tern.tla.wire.SpecLocation;
 
 /// The library of a user's spec, in a form that the chosen TLC can load.
 ///

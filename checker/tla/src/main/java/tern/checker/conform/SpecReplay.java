@@ -5,9 +5,9 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import tern.checker.conform.SameGraph.Replayed;
 import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.wire.PropertyShape;
 import tern.engine.explore.Limits;
 import tern.engine.text.Warning;
+import tern.tla.wire.PropertyShape;
 
 /// Runs the two replays of [SameGraph], which compare a protocol with its spec as [Conformance] does,
 /// but only in the states of some behaviours.

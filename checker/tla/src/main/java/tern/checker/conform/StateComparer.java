@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.conform.JavaGraph.Edge;
 import tern.checker.tlc.Expansion;
 import tern.checker.tlc.TraceStep;
-import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Diff;
 import tern.checker.value.Value;
 import tern.engine.explore.MergeCheck;
 import tern.engine.explore.StateGraph;
+import tern.tla.wire.Fault;
 
 /// Compares single states of the Java side with what TLC says about them.
 final class StateComparer<S, E> {

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.SpecStep;
-import tern.checker.tlc.wire.ActionSignature;
 import tern.checker.value.Value;
 import tern.engine.text.Plain;
 import tern.tla.UserError;
@@ -24,6 +23,7 @@ import tern.tla.trace.TraceReader;
 import tern.tla.trace.TraceReplay;
 import tern.tla.trace.TraceSpec;
 import tern.tla.trace.ValuePath;
+import tern.tla.wire.ActionSignature;
 
 /// Follows a trace file through a [ComparedGraph], for as long as the spec allows its steps.
 final class StoredReplay<S, E> implements ReplayTarget {

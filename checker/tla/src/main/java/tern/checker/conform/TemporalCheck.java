@@ -15,9 +15,9 @@ import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.Verdict;
-import tern.checker.tlc.wire.Fault;
 import tern.engine.Internal;
 import tern.tla.support.Excerpt;
+import tern.tla.wire.Fault;
 
 /// Has TLC check each `PROPERTY` of a spec's configuration, in the background.
 ///

@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import tern.checker.tlc.wire.Fault;
-import tern.checker.tlc.wire.SpecLocation;
 import tern.checker.value.Int;
 import tern.tla.config.AssignedConstants;
 import tern.tla.config.ConfigFile;
 import tern.tla.config.ConfigFile.Assignment;
 import tern.tla.config.ConfigToken;
 import tern.tla.support.OutputFile;
+import tern.tla.wire.Fault;
+import tern.tla.wire.SpecLocation;
 
 /// The generated modules for the [values][Assignment#needsOperator] that TLC cannot read in a
 /// configuration. Each such value becomes an operator of a root module that extends the user's.

@@ -3,11 +3,11 @@ package tern.checker.tlc;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tern.checker.tlc.wire.Fault;
-import tern.checker.tlc.wire.ReplyKind;
-import tern.checker.tlc.wire.ResultKind;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ValueDecoder;
+import tern.tla.wire.Fault;
+import tern.tla.wire.ReplyKind;
+import tern.tla.wire.ResultKind;
 
 /// Decodes the frames in which a child JVM reports the progress and the result of a check.
 final class CheckReplies {

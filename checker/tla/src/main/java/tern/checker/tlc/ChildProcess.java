@@ -10,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tern.checker.tlc.child.ChildMain;
-import tern.checker.tlc.wire.Fault;
-import tern.checker.tlc.wire.FrameStream;
 import tern.tla.UserError;
+import tern.tla.child.ChildMain;
 import tern.tla.support.Cleanup;
 import tern.tla.support.JavaLauncher;
+import tern.tla.wire.Fault;
+import tern.tla.wire.FrameStream;
 
 /// A child JVM that runs TLC, with its temporary working directory. The child is killed and the
 /// directory deleted on [#close], or when this JVM exits.

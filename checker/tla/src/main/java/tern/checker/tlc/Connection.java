@@ -8,11 +8,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import tern.checker.tlc.wire.Fault;
-import tern.checker.tlc.wire.ReplyKind;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 import tern.checker.value.Value;
+import tern.tla.wire.Fault;
+import tern.tla.wire.ReplyKind;
 
 /// Sends numbered requests to a child JVM and matches its replies, which arrive in any order.
 final class Connection {

@@ -2,10 +2,10 @@ package tern.checker.tlc;
 
 import java.time.Duration;
 import java.util.List;
-import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
 import tern.engine.Internal;
 import tern.engine.explore.Limits;
+import tern.tla.wire.Fault;
 
 /// Receives the state graph while TLC searches it. All states are delivered on one thread.
 public interface GraphListener {

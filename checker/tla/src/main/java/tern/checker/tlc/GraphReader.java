@@ -2,12 +2,12 @@ package tern.checker.tlc;
 
 import java.util.ArrayList;
 import java.util.List;
-import tern.checker.tlc.wire.Fault;
-import tern.checker.tlc.wire.GraphRequest;
-import tern.checker.tlc.wire.ReplyKind;
 import tern.checker.value.ByteReader;
 import tern.checker.value.Value;
 import tern.checker.value.ValueDecoder;
+import tern.tla.wire.Fault;
+import tern.tla.wire.GraphRequest;
+import tern.tla.wire.ReplyKind;
 
 /// Decodes the graph frames that a child JVM sends, and passes their states to a [GraphListener].
 final class GraphReader {

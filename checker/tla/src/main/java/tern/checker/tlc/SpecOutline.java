@@ -3,9 +3,9 @@ package tern.checker.tlc;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import tern.checker.tlc.wire.Fault;
 import tern.checker.value.ByteReader;
 import tern.engine.Internal;
+import tern.tla.wire.Fault;
 
 /// A summary of what a spec defines, as TLC has read it.
 ///

@@ -3,11 +3,11 @@ package tern.checker.tlc;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import tern.checker.tlc.wire.Remark;
 import tern.checker.value.ByteReader;
 import tern.engine.Internal;
 import tern.engine.text.Doubt;
 import tern.engine.text.Warning;
+import tern.tla.wire.Remark;
 
 /// The remarks on a loaded spec, which every command and test reports. The list grows while TLC
 /// evaluates the spec. This class is thread-safe.

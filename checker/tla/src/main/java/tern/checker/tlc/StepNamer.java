@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import tern.checker.tlc.wire.ActionSignature;
-import tern.checker.tlc.wire.OperatorRole;
 import tern.checker.value.ByteReader;
 import tern.checker.value.Value;
+import tern.tla.wire.ActionSignature;
+import tern.tla.wire.OperatorRole;
 
 /// Names the steps of a spec after the actions that the user wrote in `Next`.
 final class StepNamer {

@@ -1,8 +1,8 @@
 package tern.checker.tlc;
 
 import org.jspecify.annotations.Nullable;
-import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
+import tern.tla.wire.Fault;
 
 /// Thrown when TLC cannot read or evaluate a spec. The message begins with the position in the
 /// spec, if it is known. If TLC itself has failed in some state, the message ends with that state.

@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import tern.checker.tlc.wire.Fault;
-import tern.checker.tlc.wire.GraphRequest;
-import tern.checker.tlc.wire.ReplyKind;
-import tern.checker.tlc.wire.RequestKind;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 import tern.engine.Internal;
 import tern.engine.usercode.Watchdog;
+import tern.tla.wire.Fault;
+import tern.tla.wire.GraphRequest;
+import tern.tla.wire.ReplyKind;
+import tern.tla.wire.RequestKind;
 
 /// One model-checking run of TLC, in a child JVM.
 public final class TlcRun implements AutoCloseable {

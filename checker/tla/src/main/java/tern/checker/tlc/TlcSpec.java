@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
-import tern.checker.tlc.wire.SpecLocation;
 import tern.engine.Internal;
 import tern.tla.UserError;
 import tern.tla.support.TextFiles;
+import tern.tla.wire.SpecLocation;
 
 /// A TLA+ spec with the configuration that says what to check.
 ///

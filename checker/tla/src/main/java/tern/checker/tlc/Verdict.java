@@ -1,7 +1,7 @@
 package tern.checker.tlc;
 
 import java.util.List;
-import tern.checker.tlc.wire.Fault;
+import tern.tla.wire.Fault;
 
 /// TLC's conclusion about a spec.
 public sealed interface Verdict {

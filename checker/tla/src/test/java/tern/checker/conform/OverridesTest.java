@@ -25,10 +25,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcSpec;
-import tern.checker.tlc.child.CommunityOperators;
-import tern.checker.tlc.wire.Remark;
 import tern.checker.value.Value;
+import tern.tla.child.CommunityOperators;
 import tern.tla.trace.Fields;
+import tern.tla.wire.Remark;
 
 /// Tests that a Java override is used, replaced by Tern's own, or warned of.
 final class OverridesTest {

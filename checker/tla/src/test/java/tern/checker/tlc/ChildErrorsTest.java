@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.checker.tlc.wire.Fault;
+import tern.tla.wire.Fault;
 
 final class ChildErrorsTest {
   @TempDir Path directory;

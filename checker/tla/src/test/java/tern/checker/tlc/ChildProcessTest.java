@@ -24,9 +24,9 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import tern.checker.tlc.child.ChildMain;
-import tern.checker.tlc.wire.Fault.Kind;
+import tern.tla.child.ChildMain;
 import tern.tla.support.JavaLauncher;
+import tern.tla.wire.Fault.Kind;
 
 @Isolated // takes any new child JVM for its own
 final class ChildProcessTest {

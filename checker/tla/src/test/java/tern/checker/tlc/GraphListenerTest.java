@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.checker.tlc.wire.Fault;
-import tern.checker.tlc.wire.Fault.Kind;
 import tern.checker.value.Int;
 import tern.checker.value.Value;
+import tern.tla.wire.Fault;
+import tern.tla.wire.Fault.Kind;
 
 final class GraphListenerTest {
   private static final String LINES = "INIT Init\nNEXT Next";

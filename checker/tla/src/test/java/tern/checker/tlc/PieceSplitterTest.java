@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tern.checker.tlc.wire.StepDetail;
 import tern.checker.value.Value;
+import tern.tla.wire.StepDetail;
 
 /// Tests the steps that TLC computes piece by piece. The reference is the search for all calls
 /// among the successors of whole actions.

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tern.checker.tlc.wire.WalkRequest;
+import tern.tla.wire.WalkRequest;
 
 /// Tests that the walks in TLC's process let one process fall behind, however a step names it. It
 /// takes these walks alone, since the fuzzer's priorities can starve a step too.

@@ -17,11 +17,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.checker.tlc.wire.Fault.Kind;
-import tern.checker.tlc.wire.Fault.Spot;
 import tern.checker.value.Fn;
 import tern.checker.value.Tuple;
 import tern.checker.value.Value;
+import tern.tla.wire.Fault.Kind;
+import tern.tla.wire.Fault.Spot;
 
 final class SpecServiceTest {
   private static final int SIZE = 5;

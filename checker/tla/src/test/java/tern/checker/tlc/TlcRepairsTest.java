@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import tern.checker.tlc.wire.Remark;
+import tern.tla.wire.Remark;
 
 /// Tests each repair of the bundled TLC on a spec whose verdict is wrong without it.
 final class TlcRepairsTest {

@@ -12,12 +12,12 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tern.checker.tlc.wire.Fault;
-import tern.checker.tlc.wire.Fault.Kind;
-import tern.checker.tlc.wire.Fault.Spot;
 import tern.checker.value.Fn;
 import tern.checker.value.Value;
 import tern.tla.UserError;
+import tern.tla.wire.Fault;
+import tern.tla.wire.Fault.Kind;
+import tern.tla.wire.Fault.Spot;
 
 final class TlcRunTest {
   private static final String SPEC = "SPECIFICATION Spec\n";

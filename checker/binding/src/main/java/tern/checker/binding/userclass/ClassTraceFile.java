@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Path;
-import tern.checker.tlc.wire.ActionSignature;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
 import tern.engine.report.TraceEnd;
@@ -30,6 +29,7 @@ import tern.tla.trace.TraceReader;
 import tern.tla.trace.TraceSpec;
 import tern.tla.trace.ValuePath;
 import tern.tla.trace.ValueSchema;
+import tern.tla.wire.ActionSignature;
 
 /// Writes and reads the trace files of a user's class.
 ///

@@ -15,7 +15,6 @@ import tern.checker.binding.report.ResultJson;
 import tern.checker.conform.TemporalCheck;
 import tern.checker.conform.TemporalCheck.Answer;
 import tern.checker.conform.TemporalCheck.Obstacle;
-import tern.checker.tlc.wire.Remark;
 import tern.engine.explore.Limits;
 import tern.engine.explore.Stop;
 import tern.engine.report.Paper;
@@ -29,6 +28,7 @@ import tern.harness.Property;
 import tern.harness.Result;
 import tern.harness.Violation;
 import tern.tla.UserError;
+import tern.tla.wire.Remark;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Implements `tern explore` for a TLA+ spec. The search checks the invariants and looks for a

@@ -3,7 +3,7 @@ package tern.checker.binding.userclass;
 import java.util.function.Supplier;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.tlc.TlcException;
-import tern.checker.tlc.wire.Fault;
+import tern.tla.wire.Fault;
 
 /// Converts the failures of TLC to those of a protocol.
 final class SpecRequests {

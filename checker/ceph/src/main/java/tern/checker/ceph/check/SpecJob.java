@@ -22,12 +22,12 @@ import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.Verdict;
-import tern.checker.tlc.wire.Remark;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.kernel.invariant.Property.Kind;
 import tern.tla.config.Config;
 import tern.tla.config.Config.Behaviours.Specification;
+import tern.tla.wire.Remark;
 
 /// Runs TLC on the spec for one case. TLC counts the states, streams its graph to a listener, and
 /// checks the properties that are expected to hold.

@@ -3,8 +3,8 @@ package tern.checker.ceph.check;
 import java.util.List;
 import tern.checker.tlc.Expansion;
 import tern.checker.tlc.GraphListener;
-import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Value;
+import tern.tla.wire.Fault;
 
 /// Stops TLC after a number of states.
 final class StateLimit implements GraphListener {

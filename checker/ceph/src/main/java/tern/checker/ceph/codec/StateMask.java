@@ -11,9 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.tlc.wire.Placeholder;
 import tern.checker.value.Value;
 import tern.kernel.cluster.Cluster;
+import tern.tla.wire.Placeholder;
 
 /// Encodes a [Cluster] as a state of the spec, but with a [Placeholder] for each hidden part.
 /// Thread-safe.

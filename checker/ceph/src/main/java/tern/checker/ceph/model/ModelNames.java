@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.model.SpecProperties.Named;
-import tern.checker.tlc.wire.Condition;
 import tern.checker.value.Value;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
@@ -30,6 +29,7 @@ import tern.tla.config.ConfigSubset;
 import tern.tla.config.ConfigToken;
 import tern.tla.support.Suggestions;
 import tern.tla.syntax.Declaration;
+import tern.tla.wire.Condition;
 
 /// Resolves the operator names that a model file uses. An operator is defined either in the spec,
 /// or in a module beside the model file with the same base name. The TLA+ Toolbox writes such

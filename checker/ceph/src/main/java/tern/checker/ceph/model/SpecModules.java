@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.tlc.wire.Condition;
-import tern.checker.tlc.wire.Fault;
 import tern.tla.support.Sha256;
 import tern.tla.syntax.ComparedStrings;
 import tern.tla.syntax.Declaration;
 import tern.tla.syntax.Declaration.Kind;
 import tern.tla.syntax.ParsedSpec;
+import tern.tla.wire.Condition;
+import tern.tla.wire.Fault;
 
 /// The operators that a model's `.cfg` file can name: the definitions of a root module and of all
 /// modules that it extends or instantiates.

@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import tern.checker.tlc.wire.Condition;
 import tern.tla.config.Config;
 import tern.tla.config.Config.Behaviours;
 import tern.tla.support.Excerpt;
+import tern.tla.wire.Condition;
 
 /// The properties that a model's `.cfg` file names and that only TLC can evaluate, because the
 /// kernel does not define them. The kernel's own properties are checked in every model, whether the

@@ -12,11 +12,11 @@ import tern.checker.ceph.model.SpecProperties.Named;
 import tern.checker.tlc.FailingParts;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.TlcException;
-import tern.checker.tlc.wire.Fault;
 import tern.checker.value.Bool;
 import tern.checker.value.Value;
 import tern.tla.UserError;
 import tern.tla.support.Excerpt;
+import tern.tla.wire.Fault;
 
 /// Asks TLC for the value of one invariant, and words TLC's errors for the user. Warns once if TLC
 /// is asked about too many of the states. Thread-safe.

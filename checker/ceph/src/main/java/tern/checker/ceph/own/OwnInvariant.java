@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 import tern.checker.ceph.codec.StateMask;
 import tern.checker.ceph.model.SpecProperties.Named;
 import tern.checker.tlc.SpecService;
-import tern.checker.tlc.wire.Placeholder;
 import tern.checker.value.Bool;
 import tern.checker.value.Value;
 import tern.engine.system.ProjectedTest;
 import tern.kernel.cluster.Cluster;
+import tern.tla.wire.Placeholder;
 
 /// Decides one of a user's invariants with TLC, and caches the answers. Thread-safe.
 ///

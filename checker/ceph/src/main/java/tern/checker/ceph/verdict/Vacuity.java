@@ -1,7 +1,7 @@
 package tern.checker.ceph.verdict;
 
-import tern.checker.tlc.wire.Condition;
 import tern.tla.support.Excerpt;
+import tern.tla.wire.Condition;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A condition in a user's invariant that did not arise in a run. The invariant is true, but the

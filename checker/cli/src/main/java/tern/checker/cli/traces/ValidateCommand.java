@@ -34,7 +34,6 @@ import tern.checker.conform.SpecEvaluator;
 import tern.checker.tlc.SpecService;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.wire.Remark;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
@@ -50,6 +49,7 @@ import tern.tla.support.StatusLine;
 import tern.tla.support.TextFiles;
 import tern.tla.trace.LogReader;
 import tern.tla.trace.Trace;
+import tern.tla.wire.Remark;
 
 /// The command `tern validate`, which checks that the Java kernel and the TLA+ spec allow every
 /// step in a log from another implementation of the protocol. A line of the log may omit its

@@ -1,0 +1,114 @@
+package tern.tla.child;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import tern.tla.wire.Fault;
+import tern.tla.wire.SpecLocation;
+import tla2sany.semantic.StringNode;
+import tlc2.tool.TLCState;
+import tlc2.value.impl.ModelValue;
+import tlc2.value.impl.StringValue;
+import tlc2.value.impl.Value;
+import util.UniqueString;
+
+/// Keeps model values and strings apart, although the parent JVM has a string for both.
+///
+/// Different values stay different as long as each name is of one kind wherever it is a key, and of
+/// one kind everywhere else. So a record field may have the name of a model value. The tables are
+/// static, as TLC's table of model values is.
+final class ModelValues {
+  /// The kind of each name that has been sent as a key.
+  private static final Map<String, Kind> KEYS = new ConcurrentHashMap<>();
+
+  /// The kind of each name that has been sent in any other place.
+  private static final Map<String, Kind> OTHERS = new ConcurrentHashMap<>();
+
+  private static final Map<String, ModelValue> DECLARED = new ConcurrentHashMap<>();
+  private static final Set<String> SPEC_STRINGS = ConcurrentHashMap.newKeySet();
+
+  /// The kind of value that a name stands for in TLC.
+  enum Kind {
+    STRING,
+    MODEL_VALUE
+  }
+
+  /// The place at which a name occurs in a value.
+  enum Place {
+    /// A field of a record, or an element of the domain of a function.
+    KEY,
+    OTHER
+  }
+
+  private ModelValues() {}
+
+  /// Forgets the names of the previous job.
+  static void forget() {
+    Stream.of(KEYS, OTHERS, DECLARED).forEach(Map::clear);
+    SPEC_STRINGS.clear();
+  }
+
+  /// Notes that a name is sent to the parent.
+  ///
+  /// @throws FaultException if the name has been sent for a value of the other kind
+  static void send(UniqueString name, Kind kind, Place place) {
+    Map<String, Kind> sent = place == Place.KEY ? KEYS : OTHERS;
+    Kind known = sent.get(name.toString());
+    if (known == null) {
+      known = sent.putIfAbsent(name.toString(), kind);
+    }
+    if (known != null && known != kind) {
+      throw ambiguous(name.toString());
+    }
+  }
+
+  /// Prepares [#receive] for the spec that TLC has loaded.
+  ///
+  /// @param used the definitions whose strings may occur in a state
+  static void declare(SpecTree used, SpecLocation location) {
+    if (ModelValue.mvs == null || ModelValue.mvs.length == 0) {
+      return;
+    }
+    Stream.of(ModelValue.mvs).forEach(model -> DECLARED.put(model.val.toString(), model));
+    used.nodes()
+        .filter(StringNode.class::isInstance)
+        .forEach(string -> SPEC_STRINGS.add(((StringNode) string).getRep().toString()));
+    Stream.of(TLCState.Empty.getVars()).forEach(it -> SPEC_STRINGS.add(it.getName().toString()));
+    try {
+      String config = Files.readString(Path.of(location.config() + ".cfg"));
+      DECLARED.keySet().stream()
+          .filter(name -> config.contains('"' + name + '"'))
+          .forEach(SPEC_STRINGS::add);
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  /// Returns the model value that a string from the parent names, or else the string.
+  ///
+  /// @throws FaultException if the spec has both
+  static Value receive(String name) {
+    ModelValue model = DECLARED.get(name);
+    if (model == null) {
+      return new StringValue(UniqueString.uniqueStringOf(name));
+    }
+    if (SPEC_STRINGS.contains(name)
+        || KEYS.get(name) == Kind.STRING
+        || OTHERS.get(name) == Kind.STRING) {
+      throw ambiguous(name);
+    }
+    return model;
+  }
+
+  private static FaultException ambiguous(String name) {
+    String message =
+        "the spec has both the model value %s and the string or field \"%1$s\", which are the same in Java: give the model value another name in the .cfg file"
+            .formatted(name);
+    return new FaultException(Fault.Kind.CONFIG, message);
+  }
+}

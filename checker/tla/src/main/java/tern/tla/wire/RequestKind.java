@@ -1,0 +1,70 @@
+package tern.tla.wire;
+
+/// The kinds of frame that the parent sends to the child JVM. The kind is the frame's first byte.
+public final class RequestKind {
+  /// Starts a model check. Contains a [SpecLocation], the number of workers, whether to check for
+  /// deadlocks, and whether a [GraphRequest] follows.
+  public static final int CHECK = 1;
+
+  /// Starts a service that answers requests. Contains a [SpecLocation], the number of threads, and
+  /// whether to check the assumptions.
+  public static final int SERVE = 2;
+
+  /// Requests all initial states. Contains the request's number.
+  public static final int INITIAL = 3;
+
+  /// Requests the successors of states. Contains the request's number, the count of states, and the
+  /// states.
+  public static final int EXPAND = 4;
+
+  /// Requests the values of constants and operators. Contains the request's number, the names, and
+  /// the states in which to evaluate them; none for constants.
+  public static final int EVALUATE = 5;
+
+  /// Like [#EXPAND], but also requests the actions that each step calls, and whether the
+  /// constraints admit it. A [StepDetail] follows the request's number.
+  public static final int EXPAND_DETAILED = 6;
+
+  /// Requests the spec's operators and actions. Contains the request's number.
+  public static final int OUTLINE = 7;
+
+  /// Requests the successors by one action. Contains the request's number, the action's index, and
+  /// a list of one state.
+  public static final int EXPAND_ACTION = 9;
+
+  /// Requests the properties that a step or an initial state violates. Contains the request's
+  /// number, the names of the properties, and a list of two states or of one.
+  public static final int CHECK_STEP = 10;
+
+  /// Changes constants, and requests the spec's variables and actions. Contains the request's
+  /// number, the names, and the values.
+  public static final int SET_CONSTANTS = 11;
+
+  /// Requests the roles of the operators in the next-state relation. Contains the request's number.
+  public static final int ROLES = 12;
+
+  /// Requests the value of an operator in a state that may have [Placeholder]s. Contains the
+  /// request's number, the name, the modules whose [Condition]s are wanted, and the state.
+  public static final int EVALUATE_PARTIAL = 13;
+
+  /// Requests the next steps of a series of random walks. Contains the request's number, the
+  /// [WalkRequest], the number of steps, and the causes at which the walks must not stop.
+  public static final int WALK = 14;
+
+  /// Requests the longest walk of a series. Contains the request's number and the [WalkRequest].
+  public static final int LONGEST_WALK = 15;
+
+  /// Requests a line about the part of an invariant that is false in a state. Contains the
+  /// request's number, the name, and a list of one state.
+  public static final int FAILING_PART = 16;
+
+  /// Requests a [PropertyShape] for each of some properties. Contains the request's number and the
+  /// names.
+  public static final int SHAPES = 17;
+
+  /// Requests for each `~>` of some properties whether its premise is true in one of some states.
+  /// Contains the request's number, the names, and the states.
+  public static final int PREMISES = 18;
+
+  private RequestKind() {}
+}
