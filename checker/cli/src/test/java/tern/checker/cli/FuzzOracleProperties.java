@@ -24,11 +24,11 @@ import tern.checker.binding.userclass.SpecBinding;
 import tern.checker.cli.oracle.Machine;
 import tern.checker.cli.oracle.MachineSpec;
 import tern.checker.cli.oracle.Seeds;
-import tern.checker.conform.SpecEvaluator;
 import tern.checker.tlc.TlcJar;
 import tern.engine.walk.Walker;
 import tern.engine.warn.Skips;
 import tern.testing.Sharded;
+import tern.tla.load.SpecEvaluator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

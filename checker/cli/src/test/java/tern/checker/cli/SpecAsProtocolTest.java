@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.binding.userclass.SpecBinding;
-import tern.checker.conform.SpecEvaluator;
 import tern.checker.tlc.TlcJar;
 import tern.engine.serve.ServedGraph;
+import tern.tla.load.SpecEvaluator;
 
 /// Tests the commands that take a TLA+ spec without a Java class.
 final class SpecAsProtocolTest {

@@ -15,6 +15,7 @@ import tern.checker.tlc.Verdict;
 import tern.checker.value.Value;
 import tern.engine.explore.Limits;
 import tern.harness.Property;
+import tern.tla.load.SpecEvaluator;
 import tern.tla.wire.Fault;
 
 /// Explores a user's protocol during one run of TLC, and passes TLC's states to a [Conformance].

@@ -24,6 +24,7 @@ import tern.engine.explore.MergeCheck;
 import tern.engine.system.PropertyGuard;
 import tern.engine.system.Question;
 import tern.harness.Property;
+import tern.tla.load.SpecEvaluator;
 import tern.tla.wire.Fault;
 
 /// A user's protocol as one side of a comparison: its states as far as they have been expanded, their

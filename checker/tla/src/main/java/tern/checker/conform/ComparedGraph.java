@@ -20,6 +20,7 @@ import tern.engine.explore.Limits;
 import tern.engine.system.ExplorationException;
 import tern.harness.Property;
 import tern.tla.config.ConfigFile;
+import tern.tla.load.SpecEvaluator;
 import tern.tla.wire.Fault;
 
 /// The states in which a replay has compared a protocol with its spec. It grows only along steps that

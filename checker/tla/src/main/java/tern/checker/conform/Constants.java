@@ -20,6 +20,7 @@ import tern.engine.reflect.RecordType;
 import tern.tla.UserError;
 import tern.tla.config.AssignedConstants;
 import tern.tla.config.ConfigFile;
+import tern.tla.load.ConfigFiles;
 import tern.tla.syntax.Declaration.Kind;
 import tern.tla.syntax.ParsedSpec;
 

@@ -16,6 +16,8 @@ import tern.checker.value.Value;
 import tern.engine.text.Warning;
 import tern.tla.config.AssignedConstants;
 import tern.tla.config.ConfigFile;
+import tern.tla.load.ApartFromClasses;
+import tern.tla.load.SpecEvaluator;
 import tern.tla.syntax.ParsedSpec;
 
 /// A TLC process that serves one replay after another, and ends with this JVM. A start would cost

@@ -28,6 +28,10 @@ import tern.harness.Check;
 import tern.harness.Promises;
 import tern.harness.Property;
 import tern.tla.config.ConfigFile;
+import tern.tla.load.ConfigFiles;
+import tern.tla.load.ParseAdvice;
+import tern.tla.load.SpecEvaluator;
+import tern.tla.load.TlcInput;
 import tern.tla.syntax.ParsedSpec;
 
 /// Runs the comparison of a user's protocol with its TLA+ spec, for [SameGraph] and for the command

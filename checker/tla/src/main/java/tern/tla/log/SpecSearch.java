@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.conform.SpecEvaluator;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
 import tern.tla.UserError;
+import tern.tla.load.SpecEvaluator;
 import tern.tla.trace.TraceFormatException;
 
 /// Checks a log against any spec and the safety properties of its configuration. Constraints are

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.tlc.TlcJar;
+import tern.tla.load.SpecEvaluator;
 
 /// Tests the meaning of names and of repeated assignments in a `.cfg` file. In the tables, a
 /// semicolon separates the assignments, which begin in line 2.

@@ -27,6 +27,7 @@ import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcSpec;
 import tern.checker.value.Value;
 import tern.tla.child.CommunityOperators;
+import tern.tla.load.SpecEvaluator;
 import tern.tla.trace.Fields;
 import tern.tla.wire.Remark;
 

@@ -3,11 +3,11 @@ package tern.checker.binding.userclass;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
-import tern.checker.conform.SpecEvaluator;
 import tern.checker.value.SpecState;
 import tern.engine.explore.StateGraph;
 import tern.engine.usercode.OptionalWork;
 import tern.engine.usercode.Watchdog;
+import tern.tla.load.SpecEvaluator;
 import tern.tla.wire.PropertyShape;
 
 /// Finds each `P ~> Q` of a spec whose premise is true in no state of its graph.

@@ -11,8 +11,6 @@ import tern.checker.binding.FuzzTarget;
 import tern.checker.binding.RunningCheck;
 import tern.checker.binding.TraceView;
 import tern.checker.conform.ComparisonOptions;
-import tern.checker.conform.LeftOutParts;
-import tern.checker.conform.SpecEvaluator;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.tlc.TlcJar;
@@ -27,6 +25,8 @@ import tern.engine.warn.Skips;
 import tern.harness.Check;
 import tern.harness.Fault;
 import tern.tla.UserError;
+import tern.tla.load.LeftOutParts;
+import tern.tla.load.SpecEvaluator;
 
 /// The binding of a user's TLA+ spec, which TLC evaluates.
 public final class SpecBinding extends UserBinding {

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
-import tern.checker.conform.SpecEvaluator;
 import tern.checker.value.SpecState;
 import tern.harness.Property;
+import tern.tla.load.SpecEvaluator;
 
 /// Each `PROPERTY` of a spec in the form in which random walks check it. `tern explore` leaves them
 /// to TLC.

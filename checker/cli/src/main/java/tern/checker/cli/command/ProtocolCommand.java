@@ -16,9 +16,9 @@ import tern.checker.binding.userclass.SpecBinding;
 import tern.checker.binding.userclass.UserBinding;
 import tern.checker.cli.command.AppliesTo.ProtocolKind;
 import tern.checker.cli.command.Topic.Heading;
-import tern.checker.conform.SpecEvaluator;
 import tern.engine.text.Plain;
 import tern.engine.text.Warning;
+import tern.tla.load.SpecEvaluator;
 
 /// A command that also accepts a TLA+ spec, `FILE.tla`, wherever it accepts a class.
 public abstract class ProtocolCommand extends BindingCommand {

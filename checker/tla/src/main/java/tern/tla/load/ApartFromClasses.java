@@ -1,4 +1,4 @@
-package tern.checker.conform;
+package tern.tla.load;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ public record ApartFromClasses(Path module, @Nullable Path copies) implements Au
   }
 
   /// Whether a module in a directory has Java overrides beside it.
-  static boolean hasOverride(Path directory) {
+  public static boolean hasOverride(Path directory) {
     try (var files = Files.newDirectoryStream(directory, "*.class")) {
       for (var file : files) {
         if (ClassFileText.of(Files.readAllBytes(file)).usesTlcValues()) {

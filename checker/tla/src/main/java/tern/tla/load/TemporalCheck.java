@@ -1,4 +1,4 @@
-package tern.checker.conform;
+package tern.tla.load;
 
 import java.time.Duration;
 import java.util.ArrayDeque;

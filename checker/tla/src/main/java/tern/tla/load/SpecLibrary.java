@@ -1,4 +1,4 @@
-package tern.checker.conform;
+package tern.tla.load;
 
 import static java.util.stream.Collectors.joining;
 
@@ -29,7 +29,7 @@ import tern.tla.wire.SpecLocation;
 /// @param notes the lines for the certificate
 /// @param unpacked the directory of the unpacked modules, which [#close] deletes; null if the jars
 ///   are used as they are
-record SpecLibrary(List<Path> places, List<String> notes, @Nullable Path unpacked)
+public record SpecLibrary(List<Path> places, List<String> notes, @Nullable Path unpacked)
     implements AutoCloseable {
   private static final String OVERRIDE = "tlc2/overrides/\\w+\\.class";
 

@@ -1,4 +1,4 @@
-package tern.checker.conform;
+package tern.tla.load;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import tern.tla.syntax.Declaration.Kind;
 import tern.tla.syntax.ParsedSpec;
 
 /// Finds and reads the `.cfg` file of a spec, and tests whether it is usable.
-final class ConfigFiles {
+public final class ConfigFiles {
   /// The sets that the standard modules define, by module.
   private static final Map<String, Set<String>> STANDARD_SETS =
       Map.of("Naturals", Set.of("Nat"), "Integers", Set.of("Nat", "Int"));
@@ -25,12 +25,12 @@ final class ConfigFiles {
   private ConfigFiles() {}
 
   /// Returns the path of the `.cfg` file that has a module's name.
-  static Path beside(Path module) {
+  public static Path beside(Path module) {
     var name = String.valueOf(module.getFileName()).replaceFirst("\\.tla$", "");
     return module.resolveSibling(name + ".cfg");
   }
 
-  static ConfigFile read(Path file) {
+  public static ConfigFile read(Path file) {
     if (file.toString().endsWith(".tla")) {
       throw new UserError(file + " is a TLA+ module, not a configuration: name a .cfg file");
     }
@@ -38,11 +38,11 @@ final class ConfigFiles {
   }
 
   /// Returns the configuration that stands for a missing file.
-  static ConfigFile generated(Path file) {
+  public static ConfigFile generated(Path file) {
     return new ConfigFile(place(file), "SPECIFICATION Spec");
   }
 
-  static void requireBehaviour(ConfigFile config) {
+  public static void requireBehaviour(ConfigFile config) {
     if (config.entries(Set.of("SPECIFICATION", "INIT")).isEmpty()) {
       throw new UserError(
           config.place(ConfigFile.WHOLE_FILE)
@@ -56,7 +56,7 @@ final class ConfigFiles {
   }
 
   /// Returns the warnings about the constants of a spec's configuration.
-  static List<String> doubts(ConfigFile config, Path module, List<Path> library) {
+  public static List<String> doubts(ConfigFile config, Path module, List<Path> library) {
     var constants = new AssignedConstants(config);
     var doubts = new ArrayList<>(config.refusedByTlc());
     doubts.addAll(constants.repetitions());

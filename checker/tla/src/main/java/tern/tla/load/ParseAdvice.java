@@ -1,4 +1,4 @@
-package tern.checker.conform;
+package tern.tla.load;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +15,7 @@ import tern.tla.wire.Fault;
 
 /// Adds advice to TLC's errors about a missing module, a Unicode operator, or a PlusCal algorithm
 /// without its translation. It also rewords the errors in [ValueModules].
-final class ParseAdvice {
+public final class ParseAdvice {
   private static final Pattern MISSING_MODULE =
       Pattern.compile("Cannot find source file for module (\\w+)");
   private static final Pattern UNICODE =
@@ -31,7 +31,7 @@ final class ParseAdvice {
 
   /// Returns an exception that also says what to do, or else `failure` itself. Throws a `UserError`
   /// if the module is in an encoding that Tern does not read.
-  static TlcException addTo(TlcException failure, Path module, ConfigFile config, TlcJar tlc) {
+  public static TlcException addTo(TlcException failure, Path module, ConfigFile config, TlcJar tlc) {
     var fault = new ValueModules(config).translate(failure.fault());
     if (fault.kind() == Fault.Kind.PARSE) {
       var unused = TextFiles.requireText(module.toString(), TextFiles.decode(bytes(module)));

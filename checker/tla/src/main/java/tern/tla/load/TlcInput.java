@@ -1,4 +1,4 @@
-package tern.checker.conform;
+package tern.tla.load;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,20 +12,20 @@ import tern.tla.support.Cleanup;
 
 /// The files from which TLC reads a user's spec, with any [ValueModules]. [#close] deletes those
 /// that are temporary.
-final class TlcInput implements AutoCloseable {
+public final class TlcInput implements AutoCloseable {
   private final ApartFromClasses apart;
-  final SpecLibrary library;
+  public final SpecLibrary library;
 
   /// The generated root module, in a temporary directory; null until it is needed.
   private @Nullable Path generated;
 
-  TlcInput(Path module, List<Path> library, TlcJar tlc) {
+  public TlcInput(Path module, List<Path> library, TlcJar tlc) {
     this.apart = ApartFromClasses.of(module);
     this.library = SpecLibrary.of(module, library, tlc);
   }
 
   /// Returns the spec with this configuration. All calls must have the same constants.
-  synchronized TlcSpec spec(ConfigFile config) {
+  public synchronized TlcSpec spec(ConfigFile config) {
     var modules = new ValueModules(config);
     if (!modules.areNeeded()) {
       return new TlcSpec(apart.module(), modules.configText(), library.places());

@@ -1,4 +1,4 @@
-package tern.checker.conform;
+package tern.tla.load;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ public final class SpecEvaluator implements AutoCloseable {
 
   private record Running(TlcInput input, SpecService service) {}
 
-  SpecEvaluator(Path module, ConfigFile config, List<Path> library, TlcJar tlc) {
+  public SpecEvaluator(Path module, ConfigFile config, List<Path> library, TlcJar tlc) {
     ConfigFiles.requireBehaviour(config);
     this.module = module;
     this.config = config;
@@ -87,7 +87,7 @@ public final class SpecEvaluator implements AutoCloseable {
   }
 
   /// Changes to a configuration that differs only in these values, without starting TLC again.
-  synchronized void change(ConfigFile other, Map<String, Value> constants) {
+  public synchronized void change(ConfigFile other, Map<String, Value> constants) {
     config = other;
     shapes = null;
     if (running != null) {

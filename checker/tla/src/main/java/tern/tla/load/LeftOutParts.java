@@ -1,4 +1,4 @@
-package tern.checker.conform;
+package tern.tla.load;
 
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package tern.checker.conform;
+package tern.tla.load;
 
 import static java.util.stream.Collectors.joining;
 
