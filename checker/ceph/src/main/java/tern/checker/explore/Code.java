@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.List;
 import tern.checker.ceph.codec.ClusterCodec;
 import tern.checker.value.Value;
 import tern.engine.explore.Explorer;
@@ -25,7 +26,9 @@ public final class Code {
     try {
       var digest = Sha256.create();
       add(Kernel.class, "tern/kernel", digest);
-      add(Explorer.class, "tern/checker/engine", digest);
+      for (var name : List.of("tern/engine", "tern/checker/engine", "tern/harness")) {
+        add(Explorer.class, name, digest);
+      }
       add(Value.class, "tern/checker/value", digest);
       add(Code.class, "tern/checker/explore", digest);
       add(ClusterCodec.class, "tern/checker/ceph/codec", digest);

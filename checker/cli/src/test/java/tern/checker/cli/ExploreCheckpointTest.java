@@ -1,12 +1,16 @@
 package tern.checker.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.cli.MainTest.Outcome;
+import tern.engine.explore.Explorer;
+import tern.tla.support.JavaLauncher;
 
 class ExploreCheckpointTest {
   /// The arguments that select a model with millions of states.
@@ -134,6 +140,48 @@ class ExploreCheckpointTest {
     var again = MainTest.tern("explore", "--resume", file());
     assertEquals("", again.err());
     assertEquals(findings(whole), findings(again));
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aChangeToTheExplorerRestartsACheckpoint() throws Exception {
+    var engine = copyOfTheEngine();
+    MainTest.tern("explore", "cancel", "--checkpoint", file());
+    assertFalse(resumeWith(engine).contains("another version"));
+    var explorer = engine.resolve(Explorer.class.getName().replace('.', '/') + ".class");
+    var code = Files.readString(explorer, ISO_8859_1);
+    Files.writeString(explorer, code.replace("Explorer.java", "Explorer.JAVA"), ISO_8859_1);
+    assertTrue(resumeWith(engine).contains("written by another version of Tern"));
+  }
+
+  private Path copyOfTheEngine() throws Exception {
+    var source = Explorer.class.getProtectionDomain().getCodeSource().getLocation();
+    var place = Path.of(source.toURI());
+    var copy = directory.resolve("engine");
+    try (var jar = Files.isDirectory(place) ? null : FileSystems.newFileSystem(place)) {
+      var root = jar == null ? place : jar.getPath("/");
+      try (var files = Files.walk(root)) {
+        for (var it : files.toList()) {
+          Files.copy(it, copy.resolve(root.relativize(it).toString()));
+        }
+      }
+    }
+    return copy;
+  }
+
+  /// Resumes the checkpoint in a JVM that has these classes of the engine, and returns its output.
+  private String resumeWith(Path engine) throws IOException {
+    var classPath = engine + File.pathSeparator + System.getProperty("java.class.path");
+    var home = "-Dtern.home=" + Path.of("../..").toAbsolutePath();
+    var main = Main.class.getName();
+    var process =
+        new ProcessBuilder(
+                JavaLauncher.PATH, home, "-cp", classPath, main, "explore", "--resume", file())
+            .redirectErrorStream(true)
+            .start();
+    var output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertTrue(output.contains("2,032"), output);
+    return output;
   }
 
   @Test

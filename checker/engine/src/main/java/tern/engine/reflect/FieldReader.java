@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record FieldReader(MethodHandle getter, Field field, String name) {
   /// The classes that only wrap a user's values, and whose fields messages therefore do not name.
   private static final String WRAPPERS =
-      "io\\.vavr\\..*|tern\\..*\\.(ActorWorld|ActorState|Envelope|StateVectorCodec\\$Whole|Channels\\$Start)";
+      "io\\.vavr\\..*|tern\\.(harness|engine\\.\\w+)\\.(ActorWorld|ActorState|Envelope|StateVectorCodec\\$Whole|Channels\\$Start)";
 
   /// Returns the reader of a field that has been made accessible.
   public static FieldReader of(Field field) {

@@ -43,7 +43,8 @@ final class WorkDirectory {
   private static final String DRAFT = "draft-";
   private static final int BLOCK_HEADER = 2 * Integer.BYTES;
   private static final ObjectInputFilter OWN_CLASSES =
-      ObjectInputFilter.Config.createFilter("tern.checker.**;java.lang.*;java.util.*;!*");
+      ObjectInputFilter.Config.createFilter(
+          "tern.checker.**;tern.engine.**;java.lang.*;java.util.*;!*");
 
   private final String name;
   private final Path root;

@@ -5,8 +5,8 @@
 /// JVM, which ends no later than this JVM. No result is parsed from TLC's printed output. The child
 /// works in a temporary directory that is deleted when it ends; nothing is written beside the spec.
 ///
-/// The code that calls TLC is in [tern.checker.tlc.child] and runs only in the child, so the caller
-/// can choose the [TlcJar].
+/// The code that calls TLC is in `tern.tla.child` and runs only in the child, so the caller can
+/// choose the [TlcJar].
 ///
 /// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 @NullMarked
