@@ -5,9 +5,11 @@ import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -16,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks the stable API against its pin in `api/current`. A type is stable only if the pin lists
 /// it.
@@ -88,5 +91,24 @@ final class ApiTest {
             .map(line -> "\n" + line)
             .collect(joining()),
         "mark these members @Internal, or list the types that they name");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tern.harness", "tern.checker.engine"})
+  void thePackagesThatUsersImportShowOnlyStableTypes(String name)
+      throws IOException, ClassNotFoundException {
+    var shown = new HashSet<Class<?>>();
+    try (var files = Files.list(Path.of("../engine/src/main/java", name.split("\\.")))) {
+      for (var file : files.map(it -> it.getFileName().toString()).toList()) {
+        if (file.matches("[A-Z].*")) {
+          shown.add(Class.forName(name + "." + file.replace(".java", "")));
+        }
+      }
+    }
+    shown.removeIf(it -> !Modifier.isPublic(it.getModifiers()));
+    for (var pin : pins()) {
+      types(pin).forEach(shown::remove);
+    }
+    assertEquals(Set.of(), shown);
   }
 }

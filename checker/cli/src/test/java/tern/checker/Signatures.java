@@ -68,7 +68,8 @@ final class Signatures {
   }
 
   private static boolean isInternal(AnnotatedElement element) {
-    return element.isAnnotationPresent(tern.kernel.Internal.class)
+    return (element instanceof Class<?> type && type.getName().matches("tern\\.(engine|tla)\\..*"))
+        || element.isAnnotationPresent(tern.kernel.Internal.class)
         || element.isAnnotationPresent(tern.engine.Internal.class);
   }
 

@@ -38,50 +38,6 @@
 ///   }
 /// }
 /// ```
-///
-/// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
-///
-/// ## The classes by job
-///
-/// The classes without a link are internal.
-///
-/// - **Declaring a protocol:** [StateMachine], [Property], [Promises], [Assumes], [Fairness],
-///   [Symmetric], [SpecMapping], [SpecTag], [Copy], [Unreliable], [Fault], `PropertyLists`,
-///   `SelfDescribing`.
-/// - **Declaring actors:** [ActorSystem], [Actors], [Actor], [ActorGroup], [Address], [ActorEvent],
-///   [Envelope], [World], [HistoryVariable], `ActorSteps`.
-/// - **Running actors as nodes:** `ActorNodes`, `ActorState`, `Roster`, `ActorDirectory`,
-///   `ActorBudgets`, `HandlerContext`, `HandlerChoices`, `DeferredFailure`, `HistoryVariables`,
-///   `WorldVariables`.
-/// - **Model checking:** [Check], [Result], [Violation], [Stage], [StageResult], `Trial`,
-///   `CheckPlan`, `SearchSpace`, `CheckRun`, `CheckListener`, `ResultBuilder`, `Counterexamples`,
-///   `Decisions`, `ResultText`, `LivenessResults`, `FairSteps`, `DeadEnds`.
-/// - **Reducing a search:** `SymmetryReduction`, `SymmetrySample`, `ActorSymmetry`,
-///   `HandlerSymmetry`, `AddressRenaming`, `ColourRefinement`, `SymmetryTerm`, `StaleReduction`.
-/// - **Advice after a limit:** [UnboundedException], `LimitAdviser`, `LimitAdvice`, `LevelSizes`,
-///   `StateSample`, `StateFields`, `IgnoredMessages`.
-/// - **Fuzzing:** [Fuzz], [FuzzResult], [Schedule], [Sampler], `FuzzPlan`, `FuzzSearch`,
-///   `FuzzListener`, `FuzzFinding`, `FuzzOutcome`, `SystemUnderTest`, `Replayer`, `JqwikSummary`,
-///   `StableText`, `CoverageSummary`.
-/// - **Fuzzing mutable code:** [Simulation], `MutableSubject`, `NamedStepsSubject`,
-///   `SimulatorSubject`, `SimulationContext`, `CurrentStep`, `Timelines`.
-/// - **The simulator:** [Simulator], [SimulatedNode], [SimulatedNetwork], [SimulatedStep],
-///   `SimulatedExecutor`, `SimulatedTime`, `EnabledStep`, `Packet`, `CalmPhase`.
-/// - **Delaying tasks in the simulator:** `DelayPolicy`, `WalkDelays`, `BlockingMonitor`.
-/// - **Linearizability:** [History], [HistoryResult], [Sequential], [Register], `Linearizer`,
-///   `HistoryValue`, `HistoryDiagram`.
-/// - **Verdicts, errors and warnings:** [Verdict], `Judgement`, `Skips`, `Mistakes`,
-///   `VacuousPasses`, `IgnoredDeclarations`, `PurityCheck`, `FieldWatch`, `DeterminismCheck`,
-///   `SimulationWarnings`, `SimulationChecklists`, `DeclaredActions`, `Checklist`.
-/// - **Taking the steps of a trace:** [Walk], `Interpreter`, `Snapshot`, `StateParts`, `OnThrow`,
-///   `ThrowingStep`, `TraceEnd`.
-/// - **Describing steps and values:** `TransitionDescriber`, `SimulatorRecorder`, [Happening],
-///   `ActorEventText`, `ChosenValues`, `EffectLines`, `StateLines`, `Differences`, `ListChanges`,
-///   `ValueFormat`, [Plain], [OneLine].
-/// - **Drawing a trace:** [Paper], `SequenceDiagram`, `TraceText`, [Lanes], `BriefFailure`,
-///   `FailureReport`, `Diagram`.
-/// - **Data for the browser page:** `Page*`, `StepTitle`, `NodeFields`, `SimulatorPage`,
-///   `TraceFiles`.
 @NullMarked
 package tern.harness;
 

@@ -19,7 +19,6 @@ import tern.checker.ceph.codec.ModelCodec;
 import tern.checker.ceph.codec.SmallModel;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.ModelFile;
-import tern.checker.engine.Path;
 import tern.checker.explore.ClusterEncoding;
 import tern.checker.explore.ClusterSystem;
 import tern.engine.moves.TransitionCache;

@@ -1,7 +1,6 @@
 package tern.engine.actors;
 
 import java.util.Set;
-import tern.engine.Internal;
 
 /// The value of one node of an `ActorSystem`. Properties read it through the `World`.
 ///
@@ -9,7 +8,6 @@ import tern.engine.Internal;
 ///   `HistoryVariable`, its value
 /// @param timers the names of the timers that are set
 /// @param pending whether the actor has invoked an operation that it has yet to complete
-@Internal
 public record ActorState(Object state, Set<String> timers, Status status, boolean pending) {
   /// The effect of crashes on an actor.
   public enum Status {

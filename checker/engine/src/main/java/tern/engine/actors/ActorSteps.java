@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Move;
-import tern.engine.Internal;
 import tern.harness.ActorEvent;
 import tern.harness.ActorSystem;
 import tern.harness.Copy;
@@ -15,7 +14,6 @@ import tern.harness.World;
 /// Takes single steps of an [ActorSystem] with an unordered network, for the tests of the
 /// assignments. This is much faster than a `Stage`, since it checks no property, ignores the
 /// budgets, and keeps the messages of each receiver in the order of sending.
-@Internal
 public final class ActorSteps {
   private ActorSteps() {}
 

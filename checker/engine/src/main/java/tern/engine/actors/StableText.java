@@ -11,7 +11,6 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.NodeSystem;
-import tern.engine.Internal;
 import tern.engine.reflect.ComparedFields;
 import tern.engine.reflect.ForeignCollections;
 import tern.engine.reflect.InstanceFields;
@@ -26,7 +25,6 @@ import tern.harness.Unreliable;
 
 /// The texts of a protocol's values that guide the fuzzer. They are the same in every JVM: sets and
 /// maps are sorted, and no hash code appears.
-@Internal
 public final class StableText<E> implements StepTexts<E> {
   private static final Pattern LINE_BREAK = Pattern.compile("\\R");
 

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import tern.checker.engine.NodeSystem;
-import tern.engine.Internal;
 import tern.engine.system.Guard;
 import tern.engine.system.Mistakes;
 import tern.engine.system.PropertyGuard;
@@ -12,7 +11,6 @@ import tern.harness.Promises;
 import tern.harness.Property;
 
 /// Joins and filters lists of properties.
-@Internal
 public final class PropertyLists {
   private PropertyLists() {}
 

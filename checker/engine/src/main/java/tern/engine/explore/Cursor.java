@@ -2,7 +2,6 @@ package tern.engine.explore;
 
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import tern.engine.Internal;
 import tern.engine.moves.Expander;
 import tern.engine.moves.PropertyEvaluator;
 import tern.engine.moves.StateView;
@@ -102,7 +101,6 @@ public final class Cursor<S, E> {
 
   /// Whether the last [#forEachStep] has left some steps unknown, because the protocol has thrown,
   /// or because the state is outside the bound.
-  @Internal
   public boolean lacksSteps() {
     return expander.isOutside() || !expander.thrown().isEmpty();
   }

@@ -8,7 +8,6 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
-import tern.engine.Internal;
 import tern.engine.explore.SharedCounts.Witness;
 import tern.engine.moves.PropertyEvaluator;
 import tern.engine.moves.TransitionCache;
@@ -21,7 +20,6 @@ import tern.engine.system.Question;
 /// One process's view of a system that several processes explore together. A state is a vector of
 /// ids that mean the same in every process, provided that all [add][#add] the same values in the
 /// same order. Equal states have equal vectors. Thread-safe.
-@Internal
 public final class DistributedSystem<S, N, M, E> {
   final TransitionCache<S, N, M, E> cache;
   final PropertyEvaluator<S, N> evaluator;

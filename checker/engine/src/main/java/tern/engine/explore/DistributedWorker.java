@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import tern.engine.Internal;
 import tern.engine.explore.DistributedSystem.Value;
 import tern.engine.explore.SharedCounts.Witness;
 import tern.engine.moves.Expander;
@@ -17,7 +16,6 @@ import tern.engine.system.Question;
 /// Checks and expands the states of a [DistributedSystem]. A state can be expanded only after it
 /// has been checked, in any process, and the values found by that check have been added to the
 /// system. Not thread-safe.
-@Internal
 public final class DistributedWorker<S, N, M, E> {
   private final DistributedSystem<S, N, M, E> system;
   private final Worker<S, N, M, E> worker;

@@ -1,13 +1,10 @@
 package tern.engine.explore;
 
-import tern.engine.Internal;
-
 /// The conditions under which a search stops before it reaches its [Limits].
 ///
 /// @param depth the number of breadth-first levels to check; the initial states are level 1
 /// @param afterViolation the number of states to check before a violation stops the search
 /// @param whenAllViolated whether the search stops as soon as every question is violated
-@Internal
 public record EarlyStop(int depth, int afterViolation, boolean whenAllViolated) {
   /// The `depth` or `afterViolation` that never stops a search.
   public static final int UNLIMITED = Integer.MAX_VALUE;

@@ -1,7 +1,5 @@
 package tern.engine.explore;
 
-import tern.engine.Internal;
-
 /// A listener for the progress of an exploration. Worker threads call it frequently, one at a time,
 /// so it should return quickly.
 @FunctionalInterface
@@ -19,21 +17,17 @@ public interface ExploreProgress {
 
   /// Reports a violated question, a fatal failure or an exception as soon as the search finds it.
   /// The graph does not grow during this call.
-  @Internal
   default void found(String violation, StateGraph<?, ?> graph) {}
 
   /// Reports that a search without stale messages begins a round, whose counts start from zero.
   ///
   /// @param number the round's number, from 1
-  @Internal
   default void beginRound(int number) {}
 
   /// Reports the state in which the protocol has thrown the exception that ends the search.
-  @Internal
   default void failedIn(int state, StateGraph<?, ?> graph) {}
 
   /// Whether a violation has been found beside the search, which counts for an [EarlyStop].
-  @Internal
   default boolean knowsViolation() {
     return false;
   }

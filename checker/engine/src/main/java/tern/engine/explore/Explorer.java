@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.function.Predicate;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
-import tern.engine.Internal;
 import tern.engine.moves.PropertyEvaluator;
 import tern.engine.moves.TransitionCache;
 import tern.engine.system.Guard;
@@ -40,19 +39,16 @@ public final class Explorer {
 
   /// Returns an explorer that records the exceptions of a user's steps and properties in
   /// [StateGraph#caught], and goes on. A call that throws contributes no steps to the graph.
-  @Internal
   public Explorer catching() {
     return new Explorer(threads, OnException.RECORD, earlyStop, laterPredicates);
   }
 
   /// Returns an explorer that also stops under the given conditions.
-  @Internal
   public Explorer stopping(EarlyStop conditions) {
     return new Explorer(threads, onException, conditions, laterPredicates);
   }
 
   /// Returns an explorer whose graphs are also exact for these predicates on their states.
-  @Internal
   public Explorer exactFor(List<? extends Predicate<?>> predicates) {
     return new Explorer(threads, onException, earlyStop, predicates);
   }

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import tern.checker.engine.NodeSystem;
-import tern.engine.Internal;
 import tern.engine.moves.PropertyEvaluator;
 import tern.engine.moves.TransitionCache;
 import tern.engine.system.ExplorationException;
@@ -16,7 +15,6 @@ import tern.engine.system.Thrown;
 import tern.engine.usercode.Watchdog;
 
 /// A state graph that grows only by the states that its caller chooses to expand. Not thread-safe.
-@Internal
 public final class LazyStateGraph<S, N, E> {
   private final TransitionCache<S, N, ?, E> cache;
   private final List<Question<S, N>> questions;

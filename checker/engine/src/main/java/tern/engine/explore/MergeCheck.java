@@ -10,7 +10,6 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Step;
-import tern.engine.Internal;
 import tern.engine.moves.TransitionCache;
 import tern.engine.system.Question;
 import tern.engine.text.Text;
@@ -23,7 +22,6 @@ import tern.engine.usercode.Watchdog;
 /// A set of n elements has n! orders, so the test is complete only on a small graph. Otherwise it
 /// takes a sample: the states nearest to the start, and those of random walks. Neither depends on
 /// the numbers or the stored values of the merged graph, which vary with its threads.
-@Internal
 public final class MergeCheck<S, E> {
   /// The expected number of states with their values apart up to which the test is complete.
   private static final int MAX_STATES = 100_000;

@@ -3,7 +3,6 @@ package tern.engine.explore;
 import java.io.Serializable;
 import java.util.Map;
 import java.util.TreeMap;
-import tern.engine.Internal;
 
 /// The results of checking some states of a [DistributedSystem].
 ///
@@ -11,7 +10,6 @@ import tern.engine.Internal;
 /// @param actions the number of steps from the states, by the name of their action
 /// @param truths the number of states in which each question is true, by its name
 /// @param witnesses one state for each violation and for each goal that was reached
-@Internal
 public record SharedCounts(
     long states,
     long outside,

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import java.util.Map;
 import java.util.Set;
 import tern.checker.engine.Path;
-import tern.engine.Internal;
 import tern.engine.system.Thrown;
 
 /// The facts that a report needs about a graph without stale messages.
@@ -16,7 +15,6 @@ import tern.engine.system.Thrown;
 /// @param idleActions the actions that deliver, lose or duplicate the dropped and skipped messages
 /// @param paths see [#path]
 /// @param exceptions the exceptions at the ends of those paths, by [Thrown#key]
-@Internal
 public record StaleReport<S, E>(
     int round,
     boolean dropped,

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
-import tern.engine.Internal;
 import tern.engine.moves.PropertyEvaluator;
 import tern.engine.moves.SleepSets;
 import tern.engine.moves.TransitionCache;
@@ -244,7 +243,6 @@ public final class StateGraph<S, E> {
 
   /// Returns the state from which the search first reached state `number`, or `number` itself for
   /// an initial state.
-  @Internal
   public int parent(int number) {
     return parents.get(number);
   }
@@ -255,7 +253,6 @@ public final class StateGraph<S, E> {
   ///
   /// @param unexpanded the number of states whose successors have not been stored
   /// @param stop the limit that stopped the search, or null if it is complete
-  @Internal
   public record Overall(
       SharedCounts counts,
       int depth,
@@ -266,18 +263,15 @@ public final class StateGraph<S, E> {
 
   /// The numbers of states that a report gives. They mean the same as the graph's methods [#size],
   /// [#expanded], [#outside] and [#resumed], but cover the whole search.
-  @Internal
   public record Extent(long size, long expanded, long outside, long resumed) {}
 
   /// Whether this graph has the results of a whole search, but only a few of its states; see
   /// [DistributedSystem#excerpt].
-  @Internal
   public boolean isExcerpt() {
     return overall != null;
   }
 
   /// Returns the numbers of states of the whole search.
-  @Internal
   public Extent extent() {
     if (overall == null) {
       return new Extent(size, totals.expanded, outside, resumed);
@@ -319,34 +313,29 @@ public final class StateGraph<S, E> {
   }
 
   /// Returns the facts about the search, if it has left out stale messages.
-  @Internal
   public Optional<StaleReport<S, E>> staleReport() {
     return Optional.ofNullable(staleReport);
   }
 
   /// Returns a clause with the reason, if the search was to drop stale messages, but has given way
   /// to one without that reduction.
-  @Internal
   public Optional<String> whyStaleKept() {
     return Optional.ofNullable(whyStaleKept);
   }
 
   /// Returns the size of the sample on which equal states were seen to behave alike, if the graph
   /// is exact only under that rule; see [MergeCheck].
-  @Internal
   public OptionalInt equalStatesSample() {
     return equalStatesSample;
   }
 
   /// Returns the fields by which the search has kept equal states apart: either they behave
   /// differently, or a limit has ended the test of that.
-  @Internal
   public Optional<String> keptApartBy() {
     return Optional.ofNullable(keptApartBy);
   }
 
   /// Whether the search was reduced by a `NodeSymmetry`, and has tested it in full.
-  @Internal
   public boolean provesSymmetry() {
     return cache.renamings != null && cache.renamings.symmetry.isProved();
   }
@@ -357,7 +346,6 @@ public final class StateGraph<S, E> {
   }
 
   /// Returns the error for the call that has ended the exploration by not returning, if any.
-  @Internal
   public Optional<HangException> hang() {
     return Optional.ofNullable(hang);
   }
@@ -459,7 +447,6 @@ public final class StateGraph<S, E> {
   }
 
   /// Returns a path with the values of a real run, in place of the equal ones that are stored.
-  @Internal
   public synchronized Path<S, E> real(Path<S, E> path) {
     if (!cache.hasMerged() || cache.round != null) {
       return path;
@@ -513,7 +500,6 @@ public final class StateGraph<S, E> {
   }
 
   /// Returns the number of the last state of a path through expanded states.
-  @Internal
   public int endOf(Path<S, E> path) {
     int at = numberOfInitial(path.initial());
     for (var step : path.steps()) {
@@ -541,7 +527,6 @@ public final class StateGraph<S, E> {
 
   /// Returns the number of the state that a step leads to from the expanded state `from`, or `from`
   /// itself if that state has no such step.
-  @Internal
   public int after(int from, Step<S, E> step) {
     var matches = new ArrayList<Integer>();
     forEachStep(
@@ -564,7 +549,6 @@ public final class StateGraph<S, E> {
 
   /// Returns the events of [#path], separated by commas. It builds no state, so it works even if a
   /// state is the cause of an exception.
-  @Internal
   public synchronized String eventsTo(int number) {
     return eventsWithoutLock(number);
   }
@@ -657,12 +641,10 @@ public final class StateGraph<S, E> {
   }
 
   /// An exception with the number of the first state in which it was thrown.
-  @Internal
   public record Caught(Thrown thrown, int state) {}
 
   /// Returns the exceptions that an [Explorer#catching] explorer has recorded, nearest to the
   /// initial state first.
-  @Internal
   public List<Caught> caught() {
     return staleReport == null
         ? List.copyOf(caught.values())

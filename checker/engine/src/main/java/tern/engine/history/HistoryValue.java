@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import tern.engine.Internal;
 import tern.engine.report.ValueFormat;
 import tern.harness.Address;
 import tern.harness.Copy;
@@ -13,7 +12,6 @@ import tern.harness.History;
 /// The history of an actor system as a value. Linearizability depends only on which operations had
 /// completed when another was invoked. So the history is a sequence of rounds, each a run of
 /// invocations followed by a run of completions, and the order within a run is not recorded.
-@Internal
 public record HistoryValue(List<Round> rounds) {
   public static final HistoryValue EMPTY = new HistoryValue(List.of());
 

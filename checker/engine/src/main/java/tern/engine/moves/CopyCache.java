@@ -2,7 +2,6 @@ package tern.engine.moves;
 
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.engine.Internal;
 import tern.engine.reflect.Immutability;
 import tern.engine.store.CacheSlots;
 import tern.engine.store.SlowPath;
@@ -11,7 +10,6 @@ import tern.engine.store.SlowPath;
 /// state vector. The search hands out one object for each value of a component, so the same copies
 /// recur, and need be neither built nor encoded again. Each thread has its own cache, which is
 /// direct-mapped, and grows with the number of misses.
-@Internal
 @SuppressWarnings("ReferenceEquality") // a collection is recognised by its identity
 public final class CopyCache {
   private static final ThreadLocal<@Nullable CopyCache> CURRENT = new ThreadLocal<>();

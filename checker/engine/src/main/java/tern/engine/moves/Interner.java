@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
-import tern.engine.Internal;
 import tern.engine.store.IntArray;
 import tern.engine.store.ObjectSizes;
 import tern.engine.store.PagedArray;
@@ -15,7 +14,6 @@ import tern.engine.system.MergedValues;
 import tern.engine.system.MutationFingerprint;
 
 /// Assigns consecutive ids, from 0, to distinct values. Equal values get the same id. Thread-safe.
-@Internal
 public final class Interner<T> {
   /// The result of [#find] for a value that has no id.
   public static final int ABSENT = -1;

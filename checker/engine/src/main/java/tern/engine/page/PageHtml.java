@@ -1,10 +1,8 @@
 package tern.engine.page;
 
 import java.util.regex.Matcher;
-import tern.engine.Internal;
 
 /// Embeds data in the HTML of the browser page.
-@Internal
 public final class PageHtml {
   private PageHtml() {}
 

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
-import tern.engine.Internal;
 import tern.engine.page.PageState.Action;
 import tern.engine.page.PageState.InFlightMessage;
 import tern.engine.reflect.RecordType;
@@ -27,7 +26,6 @@ import tern.harness.Property;
 /// Writes a graph in the form that the browser page reads: the types `Graph` and `Packed` of its
 /// `packed.d.ts`. A record becomes an object, without the components that are null or false, so the
 /// components have the page's names: there, a `letter` is a message in flight.
-@Internal
 public final class PageJson {
   /// The number of the action that builds the initial state.
   private static final int START_ACTION = 0;

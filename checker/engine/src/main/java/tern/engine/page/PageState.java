@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tern.engine.Internal;
 import tern.engine.report.Happening.Fate;
 import tern.engine.report.ValueFormat;
 import tern.engine.trace.StepTitle;
@@ -14,7 +13,6 @@ import tern.engine.trace.StepTitle;
 ///
 /// @param cards for each node, the text of each field, by the field's name
 /// @param inFlight the messages in flight
-@Internal
 public record PageState(List<Map<String, String>> cards, List<InFlightMessage> inFlight) {
   public static final PageState EMPTY = new PageState(List.of(), List.of());
 

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.NodeSystem;
-import tern.engine.Internal;
 import tern.engine.actors.DeadEnds;
 import tern.engine.page.PageJson.Facts;
 import tern.engine.page.PageState.Action;
@@ -32,7 +31,6 @@ import tern.harness.Unreliable;
 /// The states of a protocol as the browser page needs them. This class evaluates the properties in
 /// a state. [PageCards] lays it out, [PageSteps] lists its steps, and [PageActions] describes them.
 /// Not thread-safe.
-@Internal
 public final class PageStates<S, N, M, E> {
   /// The subject of the sentence about a step that throws. The page's `graph.js` tests for it.
   private static final String PROTOCOL = "The protocol";

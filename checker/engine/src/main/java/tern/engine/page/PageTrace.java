@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
-import tern.engine.Internal;
 import tern.engine.page.PageJson.Claim;
 import tern.engine.page.PageJson.Facts;
 import tern.engine.report.Happening;
@@ -16,7 +15,6 @@ import tern.harness.Property;
 import tern.harness.Walk;
 
 /// Writes a single trace for the browser page, as a graph that has only the states of the trace.
-@Internal
 public final class PageTrace {
   /// The version of the format of a saved trace.
   public static final int VERSION = 1;

@@ -4,14 +4,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import tern.checker.engine.Path;
-import tern.engine.Internal;
 import tern.engine.page.PageJson.Facts;
 import tern.engine.trace.PageStep;
 import tern.engine.trace.StateParts;
 import tern.harness.Walk;
 
 /// A path of a protocol, with the titles that the browser page gives to its steps.
-@Internal
 public record PageTrail<N, M, E>(StateParts<N, M> start, List<TakenStep<N, M, E>> steps) {
   /// A step, with the facts of the state that it leaves.
   public record TakenStep<N, M, E>(PageStep<N, M, E> step, Facts before) {

@@ -12,7 +12,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.NodeSystem;
-import tern.engine.Internal;
 import tern.engine.report.TraceEnd;
 import tern.engine.text.OneLine;
 import tern.engine.text.Plain;
@@ -23,7 +22,6 @@ import tern.harness.Property;
 
 /// Writes the traces of failed tests, as files that `tern page` opens. If the class path has a
 /// [#VIEWER], as in an assignment, it also writes each trace as a page of its own.
-@Internal
 public final class TraceFiles {
   /// The system property that names the directory. If it is empty, no trace is written.
   static final String DIRECTORY = "tern.traces";

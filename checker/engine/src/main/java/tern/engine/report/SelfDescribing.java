@@ -2,11 +2,9 @@ package tern.engine.report;
 
 import java.util.List;
 import java.util.Map;
-import tern.engine.Internal;
 
 /// A state whose variables are known only at run time, and which supplies its own texts for
 /// diagrams and the browser page.
-@Internal
 public interface SelfDescribing {
   /// Returns the text of each part of this state by its name, in the order of display.
   Map<String, String> fields();

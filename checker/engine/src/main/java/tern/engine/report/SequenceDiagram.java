@@ -4,7 +4,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import tern.engine.Internal;
 import tern.engine.report.Paper.Ink;
 import tern.engine.text.Plain;
 
@@ -13,7 +12,6 @@ import tern.engine.text.Plain;
 /// @param names the names of the nodes, which are known elsewhere by their indices
 /// @param hidden selects the nodes that are drawn only if they take part
 /// @param inFlight the messages that are drawn although no step receives them
-@Internal
 public record SequenceDiagram(
     Style style,
     List<String> names,

@@ -1,10 +1,8 @@
 package tern.engine.report;
 
 import java.util.OptionalInt;
-import tern.engine.Internal;
 
 /// The way in which a trace goes on after its last step.
-@Internal
 public sealed interface TraceEnd {
   /// The trace simply ends.
   record Finite() implements TraceEnd {}

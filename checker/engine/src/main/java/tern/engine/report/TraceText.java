@@ -2,7 +2,6 @@ package tern.engine.report;
 
 import java.util.ArrayList;
 import java.util.List;
-import tern.engine.Internal;
 import tern.engine.report.Happening.Fate;
 import tern.engine.report.Paper.Ink;
 import tern.engine.report.SequenceDiagram.Line;
@@ -11,7 +10,6 @@ import tern.engine.text.Plain;
 
 /// Draws a [SequenceDiagram] for a terminal: lifelines on the left, and the text of each step on
 /// the right. A compact diagram of a single node is a plain list of steps.
-@Internal
 public final class TraceText {
   /// The left margin when there is only one node, and hence no lifelines.
   private static final String LIST_MARGIN = " ".repeat(5);

@@ -9,14 +9,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.engine.Internal;
 import tern.engine.reflect.ForeignCollections;
 import tern.engine.reflect.RecordType;
 import tern.engine.reflect.ValueType;
 import tern.engine.text.Plain;
 
 /// Formats values in the notation of TLA+, such as `Prepared(1)` and `{1, 2}`.
-@Internal
 public final class ValueFormat {
   /// The most characters of a [brief][#brief] text. A longer one ends in an ellipsis.
   private static final int MAX_LENGTH = 300;

@@ -1,10 +1,8 @@
 package tern.engine.run;
 
-import tern.engine.Internal;
 import tern.harness.Violation;
 
 /// Follows a `Check.run`. Any thread may call it, one at a time.
-@Internal
 public interface CheckListener<S, E> {
   /// Receives the counts so far, as in `ExploreProgress.at`.
   void at(int states, int waiting, long transitions, int depth);

@@ -1,7 +1,6 @@
 package tern.engine.run;
 
 import java.util.List;
-import tern.engine.Internal;
 import tern.harness.Property;
 import tern.harness.Violation;
 
@@ -13,7 +12,6 @@ import tern.harness.Violation;
 /// @param count the number of the checked properties, and of the further questions with a verdict
 /// @param violations see `Result.violations`
 /// @param undecided see `Result.undecided`
-@Internal
 public record Decisions<S, E>(
     List<Property<S>> checked,
     List<Property<S>> unchecked,

@@ -1,12 +1,10 @@
 package tern.engine.run;
 
-import tern.engine.Internal;
 import tern.engine.shrink.ShrunkViolation;
 
 /// A violation that a fuzzing run reports.
 ///
 /// @param schedule the replay of the shrunk steps
-@Internal
 public record FuzzFinding<S, E>(ShrunkViolation shrunk, ReplayedSchedule<S, E> schedule) {
   /// Whether replays have shown the violation again. If not, the schedule has only its steps, and
   /// its text says why.

@@ -2,12 +2,10 @@ package tern.engine.run;
 
 import java.util.List;
 import java.util.function.Supplier;
-import tern.engine.Internal;
 import tern.engine.fuzz.CampaignStatistics;
 import tern.engine.shrink.RawViolation;
 
 /// Follows a `Fuzz.run`, on the thread that has called it.
-@Internal
 public interface FuzzListener<S, E> {
   /// Receives a source of the violations that walks have met, but that have not been [#found] yet.
   /// Any thread may call it.

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import tern.engine.Internal;
 import tern.engine.fuzz.CampaignStatistics;
 import tern.engine.fuzz.UnrepeatedViolation;
 import tern.engine.shrink.RawViolation;
@@ -26,7 +25,6 @@ import tern.harness.Schedule;
 /// @param isBounded whether walks end at a bound that the protocol declares
 /// @param notes the sentences about the stored corpus, and about an early end
 /// @param longestWalk computes the steps of the longest walk
-@Internal
 public record FuzzOutcome<S, E>(
     long seed,
     CampaignStatistics statistics,

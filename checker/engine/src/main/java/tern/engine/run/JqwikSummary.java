@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import tern.engine.Internal;
 import tern.engine.fuzz.WalkCount;
 import tern.engine.simulator.DelayPolicy;
 import tern.engine.simulator.SimulationChecklists;
@@ -28,7 +27,6 @@ import tern.harness.Verdict;
 
 /// The schedules of one jqwik property, which [#close] sums up. They may come from many samplers:
 /// under `flatMap`, each has its own.
-@Internal
 public final class JqwikSummary {
   /// The number of samplers, and of recent seeds, that are kept.
   private static final int KEPT = 32;

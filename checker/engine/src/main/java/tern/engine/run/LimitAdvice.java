@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import tern.engine.Internal;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.harness.Copy;
@@ -20,7 +19,6 @@ import tern.harness.Copy;
 /// @param ignoredMessages the mean number of messages in a state that their receivers would ignore
 /// @param reductions the sentences about the reductions that apply
 /// @param grown the values that have grown most since the first half of the levels
-@Internal
 public record LimitAdvice(
     int depth,
     List<Integer> levels,

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import tern.engine.Internal;
 import tern.engine.declare.PropertyLists;
 import tern.engine.explore.MergeCheck;
 import tern.engine.explore.StateGraph;
@@ -19,7 +18,6 @@ import tern.harness.Result;
 import tern.harness.Violation;
 
 /// The text of a [Result], for tests and commands.
-@Internal
 public record ResultText<S, E>(Result<S, E> result) {
   /// Prints the remarks on a pass on standard error.
   public void printRemarks() {

@@ -9,7 +9,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tern.checker.engine.Strategy;
-import tern.engine.Internal;
 import tern.engine.fuzz.SampledWalk;
 import tern.engine.fuzz.WalkSummary;
 import tern.engine.shrink.Cut;
@@ -109,7 +108,6 @@ public final class Sampler<S, E> {
   /// received a candidate for that, so the first one merely omits the last step.
   ///
   /// @param isOver tells whether further candidates are no longer wanted
-  @Internal
   public Stream<ReplayedSchedule<S, E>> shorterCheapestFirst(
       ReplayedSchedule<S, E> schedule, BooleanSupplier isOver) {
     var steps = schedule.steps();

@@ -2,7 +2,6 @@ package tern.engine.run;
 
 import java.util.List;
 import tern.checker.engine.NodeSystem;
-import tern.engine.Internal;
 import tern.engine.explore.ExploreProgress;
 import tern.engine.explore.Explorer;
 import tern.engine.explore.Limits;
@@ -10,7 +9,6 @@ import tern.engine.explore.StateGraph;
 import tern.engine.system.Question;
 
 /// The protocol of a `Check` under its bounds and reductions, with the questions to evaluate.
-@Internal
 public record SearchSpace<S, N, E>(NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions) {
   /// A way to obtain the graph of a search space.
   @FunctionalInterface

@@ -2,7 +2,6 @@ package tern.engine.run;
 
 import java.util.List;
 import tern.checker.engine.NodeSystem;
-import tern.engine.Internal;
 import tern.engine.declare.PropertyLists;
 import tern.engine.system.Question;
 import tern.engine.warn.FieldWatch;
@@ -12,7 +11,6 @@ import tern.harness.Fuzz;
 
 /// A protocol that has had its [trial run][PurityCheck]. A command uses the protocol several times,
 /// and begins each search from here.
-@Internal
 public final class Trial<S, N, E> {
   final NodeSystem<S, N, ?, E> protocol;
   final FieldWatch fields;

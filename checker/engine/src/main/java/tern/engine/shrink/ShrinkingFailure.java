@@ -2,14 +2,12 @@ package tern.engine.shrink;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import tern.engine.Internal;
 
 /// The failure of a sample that a library for property-based tests may go on to shrink. The first
 /// line of its message is the verdict.
 ///
 /// jqwik reports the first failure as well as the shrunk one, but reads both only after shrinking.
 /// So once a shorter sample has failed, the message shortens to its first line.
-@Internal
 public class ShrinkingFailure extends AssertionError {
   private static final long serialVersionUID = 1;
 

@@ -5,11 +5,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import tern.engine.Internal;
 
 /// The operation that makes a file's contents, or the names in a directory, survive a loss of
 /// power.
-@Internal
 @FunctionalInterface
 public interface DiskSync {
   /// Syncs to the real disk. Passes over a directory that the platform cannot sync, as on Windows.

@@ -7,7 +7,6 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import tern.checker.engine.Link;
 import tern.checker.engine.NodeSystem;
-import tern.engine.Internal;
 import tern.engine.reflect.Details;
 
 /// The operations on the contents of each kind of channel. Contents are unmodifiable lists in a
@@ -16,7 +15,6 @@ import tern.engine.reflect.Details;
 ///
 /// @param <T> an entry of a channel
 /// @param message returns an entry's message
-@Internal
 public record Channels<T>(Function<T, ?> message) {
 
   /// An initial state: the value of each node, and the messages in each channel.

@@ -7,10 +7,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.engine.Internal;
 
 /// The violations in a [Subject]'s current state, with the exceptions behind them.
-@Internal
 public final class CurrentViolations {
   /// The end of the name of an invariant that stands for a `sometimes` property, so that its
   /// violation is not taken for a failure of the same name.

@@ -2,7 +2,6 @@ package tern.engine.system;
 
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
-import tern.engine.Internal;
 import tern.engine.store.TooLargeException;
 
 /// Thrown when the protocol's or a property's own code throws during an exploration. The message
@@ -24,7 +23,6 @@ public final class ExplorationException extends RuntimeException {
   }
 
   /// Returns a clause that says in which state the code threw, such as `, after Inc, Inc`.
-  @Internal
   public String place() {
     return place;
   }

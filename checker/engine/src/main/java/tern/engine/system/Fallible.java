@@ -1,10 +1,7 @@
 package tern.engine.system;
 
-import tern.engine.Internal;
-
 /// A protocol whose evaluation can fail in some states, as that of a TLA+ spec does. Such an error
 /// ends a search, but the violations before and beside it are still reported.
-@Internal
 public interface Fallible {
   /// Lets the protocol go on where it cannot be evaluated, so that the traces around the error can
   /// be drawn.

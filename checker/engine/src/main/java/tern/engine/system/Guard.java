@@ -13,12 +13,10 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
-import tern.engine.Internal;
 
 /// A user's protocol, with a test of each result against the rules of [NodeSystem]. The explorer,
 /// the fuzzer and walks all call a protocol through this class, which throws an
 /// [InvalidProtocolException] for a mistake that could otherwise give a false pass.
-@Internal
 public final class Guard<S, N, M, E> implements NodeSystem<S, N, M, E>, Bounded<S>, Trusted {
   private final NodeSystem<S, N, M, E> system;
   private final String protocolName;

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
-import tern.engine.Internal;
 import tern.engine.reflect.HashMixer;
 import tern.engine.reflect.Immutability;
 import tern.engine.reflect.InstanceFields;
@@ -19,7 +18,6 @@ import tern.engine.reflect.ValueType;
 /// A 64-bit hash of the content of a user's value, by which a change in place is detected.
 /// `hashCode` would not do: it stays the same when a set gains 0, when a map gains a key that
 /// equals its value, and when an array or the order of a set changes.
-@Internal
 public final class MutationFingerprint {
   /// The fingerprint of every value that has no modifiable part.
   public static final long CONSTANT = 0;

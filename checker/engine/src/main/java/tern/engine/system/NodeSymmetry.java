@@ -3,13 +3,11 @@ package tern.engine.system;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
-import tern.engine.Internal;
 
 /// The renamings of interchangeable nodes, up to which a search explores a system. A renaming is an
 /// array that gives the new place of each place of a state. Thread-safe.
 ///
 /// @param <T> a summary of the value in one place
-@Internal
 public interface NodeSymmetry<T> {
   /// Returns the facts about the value in a place by which [#toRepresentative] orders the nodes.
   T summary(int place, Object value);

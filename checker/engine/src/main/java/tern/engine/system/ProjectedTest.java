@@ -2,14 +2,12 @@ package tern.engine.system;
 
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
-import tern.engine.Internal;
 
 /// An expensive test on the global state that reads only a projection of that state. As the test of
 /// a [Question.OfState], it runs once for each distinct projection.
 ///
 /// Each node, each channel and the budget must contribute a part of their own to the projection,
 /// which depends on nothing else. The engine then finds a known result without building the state.
-@Internal
 public interface ProjectedTest<S> extends Predicate<S> {
   /// Returns a function that gives equal projections the same id, and others different ones.
   ///

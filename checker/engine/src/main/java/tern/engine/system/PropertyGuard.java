@@ -4,11 +4,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
 import tern.checker.engine.InvalidProtocolException;
-import tern.engine.Internal;
 
 /// Evaluates a user's properties, and throws an [InvalidProtocolException] for a mistake in one
 /// that could otherwise give a false pass.
-@Internal
 public final class PropertyGuard {
   private PropertyGuard() {}
 

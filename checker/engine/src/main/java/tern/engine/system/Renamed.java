@@ -3,11 +3,9 @@ package tern.engine.system;
 import java.util.List;
 import java.util.stream.Stream;
 import tern.checker.engine.NodeSystem;
-import tern.engine.Internal;
 
 /// A [NodeSystem] whose steps had other names in an earlier release. Corpora and lessons may still
 /// have those names.
-@Internal
 public interface Renamed {
   /// Returns systems that have the same steps from each state under former names, the latest first.
   List<NodeSystem<?, ?, ?, ?>> withFormerNames();

@@ -4,13 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import tern.engine.Internal;
 
 /// A `NodeSystem` that takes random walks much faster than it lists steps, such as one whose steps
 /// another process evaluates.
 ///
 /// @param <S> a state
-@Internal
 public interface SelfWalking<S> {
   /// Whether the system's walks check the property with this name.
   boolean checks(String property);

@@ -2,10 +2,8 @@ package tern.engine.system;
 
 import java.util.List;
 import java.util.Optional;
-import tern.engine.Internal;
 
 /// A protocol that stands for a TLA+ spec, and knows more of it than its own methods show.
-@Internal
 public interface SpecBacked<S> {
   /// Returns the names of the properties that only TLC can check.
   List<String> uncheckedProperties();

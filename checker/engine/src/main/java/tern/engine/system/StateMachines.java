@@ -6,11 +6,9 @@ import java.util.function.Predicate;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
-import tern.engine.Internal;
 
 /// Calls a user's state machine: a [NodeSystem] with one node, no channel and no budget. The node's
 /// value is then the whole state, so it does not pay to remember the node's moves.
-@Internal
 public final class StateMachines {
   /// The index of a state machine's node.
   public static final int ONLY_NODE = 0;

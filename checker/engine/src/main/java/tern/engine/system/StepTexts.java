@@ -1,11 +1,8 @@
 package tern.engine.system;
 
-import tern.engine.Internal;
-
 /// The texts by which a `Walker` sorts a system's steps, so that its walks do not depend on the
 /// order in which the system lists them. That order differs between JVMs if it comes from a hash
 /// table.
-@Internal
 public interface StepTexts<E> {
   /// Returns the whole of a value as text that is the same in every JVM.
   String contents(Object value);

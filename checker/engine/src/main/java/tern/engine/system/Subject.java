@@ -3,7 +3,6 @@ package tern.engine.system;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import tern.engine.Internal;
 import tern.engine.text.PrintableText;
 
 /// The system under test as the fuzzer drives it: a current state whose enabled steps are numbered
@@ -12,7 +11,6 @@ import tern.engine.text.PrintableText;
 ///
 /// Some kinds of walk need more than every system has. They ask for a `Walker`, or for a
 /// `TimedSubject`.
-@Internal
 public interface Subject {
   /// The beginning of the name of a violation that [#end] finds.
   String CLOSE = "close()";

@@ -3,7 +3,6 @@ package tern.engine.system;
 import static java.util.stream.Collectors.joining;
 
 import tern.checker.engine.InvalidProtocolException;
-import tern.engine.Internal;
 import tern.engine.reflect.ClosedPackageException;
 import tern.engine.store.TooLargeException;
 import tern.engine.usercode.ThrowSite;
@@ -13,7 +12,6 @@ import tern.engine.usercode.ThrowSite;
 /// @param property the name of the property that threw; [#NO_PROPERTY] if it was the protocol, or a
 ///   question about several nodes or about steps
 /// @param origin the place in the user's code; see [ThrowSite#of]
-@Internal
 public record Thrown(String property, Throwable exception, String origin) {
 
   /// The `property` of an exception that no single property has thrown.

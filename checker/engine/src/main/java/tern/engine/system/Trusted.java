@@ -1,10 +1,8 @@
 package tern.engine.system;
 
 import org.jspecify.annotations.Nullable;
-import tern.engine.Internal;
 
 /// A `NodeSystem` of Tern's own, which needs no `Guard` around it.
-@Internal
 public interface Trusted {
   /// Whether the system passes on the values of a user's protocol, which may be modifiable, and its
   /// exceptions.

@@ -1,10 +1,8 @@
 package tern.engine.text;
 
 import java.nio.charset.CharsetEncoder;
-import tern.engine.Internal;
 
 /// Replaces the symbols of Tern's diagrams and messages for a terminal that cannot show them.
-@Internal
 public final class Ascii {
   private Ascii() {}
 

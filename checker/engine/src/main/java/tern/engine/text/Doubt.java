@@ -1,10 +1,8 @@
 package tern.engine.text;
 
 import java.util.Locale;
-import tern.engine.Internal;
 
 /// The kinds of doubt that concern no single property. A user can skip each by its name.
-@Internal
 public enum Doubt {
   /// An exhaustive search had no property to check.
   NO_PROPERTY,

@@ -1,10 +1,7 @@
 package tern.engine.text;
 
-import tern.engine.Internal;
-
 /// Formats the words of a command that a user can paste into a Unix shell, or on Windows into
 /// `cmd.exe`.
-@Internal
 public final class Shell {
   private Shell() {}
 

@@ -3,10 +3,8 @@ package tern.engine.text;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import tern.engine.Internal;
 
 /// Formats text that is the same in every locale.
-@Internal
 public final class Text {
   private Text() {}
 

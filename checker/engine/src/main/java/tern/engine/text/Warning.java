@@ -1,7 +1,6 @@
 package tern.engine.text;
 
 import java.util.List;
-import tern.engine.Internal;
 
 /// A message that accompanies a result. A *note* describes a result that is true as stated. A
 /// *doubt* says that the search may have hidden a violation, and prevents a pass.
@@ -11,7 +10,6 @@ import tern.engine.Internal;
 /// @param outlastsViolation whether the message matters even if a violation was found. It does if
 ///   the violation may be false or may not repeat, for example because of threads.
 /// @param isOfAbsence whether it says that no walk did something, which further walks may refute
-@Internal
 public record Warning(
     String text,
     boolean isDoubt,

@@ -7,11 +7,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import tern.engine.Internal;
 
 /// Describes the change of a list, such as `log gains 7 at position 3`, without the elements that
 /// stay. Positions start at 1, as in TLA+.
-@Internal
 public final class ListChanges {
   private ListChanges() {}
 

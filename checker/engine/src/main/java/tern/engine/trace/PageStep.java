@@ -1,14 +1,12 @@
 package tern.engine.trace;
 
 import java.util.stream.Stream;
-import tern.engine.Internal;
 import tern.engine.actors.DeadEnds;
 import tern.engine.actors.StableText;
 import tern.engine.trace.Interpreter.Transition;
 
 /// An enabled step, with the title by which the browser page tells it from the other steps of its
 /// state.
-@Internal
 public final class PageStep<N, M, E> {
   private final StepTitle title;
   private final N before;

@@ -1,7 +1,6 @@
 package tern.engine.trace;
 
 import java.util.regex.Pattern;
-import tern.engine.Internal;
 import tern.engine.actors.StableText;
 import tern.engine.text.Plain;
 
@@ -10,7 +9,6 @@ import tern.engine.text.Plain;
 ///
 /// @param name the name of the step's event
 /// @param occurrence the number, from 1, that distinguishes the steps of a state with that name
-@Internal
 public record StepTitle(String name, int occurrence) {
   private static final Pattern SPACE = Pattern.compile("(?U)\\s");
 

@@ -3,14 +3,12 @@ package tern.engine.walk;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.engine.Internal;
 import tern.engine.moves.MovePacker.Cause;
 import tern.engine.store.SlowPath;
 import tern.engine.system.Subject.Choice;
 
 /// A move of one node from one value, as a [MoveCache] keeps it. Its result is hashed and given an
 /// id only when a walk first needs it. Thread-safe.
-@Internal
 public final class CachedMove {
   /// The description of the move, if no other step of the state has its name.
   final Choice choice;

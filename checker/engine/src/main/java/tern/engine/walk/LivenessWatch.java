@@ -4,14 +4,12 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import tern.engine.Internal;
 import tern.engine.system.CurrentViolations;
 
 /// Follows the liveness properties along a random walk. Where a walk can go no further, it is a
 /// whole behaviour under any fairness, so a goal that is still awaited there is violated.
 ///
 /// A walker keeps the awaited goals as a set of their indices, which must never be changed.
-@Internal
 public record LivenessWatch<S>(List<Goal<S>> goals) {
   /// The moments from which a goal is awaited.
   public enum Start {

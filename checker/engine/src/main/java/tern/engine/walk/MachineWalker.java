@@ -14,7 +14,6 @@ import tern.checker.engine.Bounded;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
-import tern.engine.Internal;
 import tern.engine.reflect.Details;
 import tern.engine.reflect.HashMixer;
 import tern.engine.reflect.StructuralHash;
@@ -34,7 +33,6 @@ import tern.engine.walk.MachineChoices.Option;
 
 /// Adapts a [state machine][StateMachines] to the fuzzer's [Subject] interface. It takes the same
 /// walks as a [Walker], but hashes only the states that it visits, and remembers only the latest.
-@Internal
 public final class MachineWalker<S, N, M, E> implements Subject {
   /// The name of a state in error messages.
   private static final String STATE = "a state";

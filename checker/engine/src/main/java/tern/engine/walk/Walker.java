@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
-import tern.engine.Internal;
 import tern.engine.moves.StateView;
 import tern.engine.moves.TransitionCache;
 import tern.engine.reflect.HashMixer;
@@ -37,7 +36,6 @@ import tern.engine.system.Subject;
 ///
 /// Of the steps of Tern's own systems, it hashes only the result of the one that is taken. With
 /// `FairMoves`, a [WalkerView] also finds a step without listing the others.
-@Internal
 public final class Walker<S, N, M, E> implements Subject {
   /// The heap usage at which the caches are discarded, unless half of the heap is less.
   private static final long MAX_CACHE_BYTES = 2L << 30;

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
-import tern.engine.Internal;
 import tern.engine.moves.Interner;
 import tern.engine.moves.PackedMoves;
 import tern.engine.moves.TransitionCache;
@@ -15,7 +14,6 @@ import tern.engine.reflect.Shape;
 
 /// The current state of a [Walker] by nodes and channels, for a search that holds back messages. No
 /// result depends on what the walker has cached. Not thread-safe.
-@Internal
 public final class WalkerView {
   private final Walker<?, ?, ?, ?> walker;
 

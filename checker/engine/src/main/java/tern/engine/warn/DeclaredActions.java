@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import tern.checker.engine.NodeSystem;
-import tern.engine.Internal;
 import tern.engine.actors.ActorNodes;
 import tern.engine.reflect.TypeCases;
 import tern.engine.text.Plain;
@@ -16,14 +15,12 @@ import tern.harness.ActorSystem;
 import tern.harness.Unreliable;
 
 /// Finds the actions that a protocol declares, so that a pass can name those that never happened.
-@Internal
 public final class DeclaredActions {
   private static final int MAX_NAMES = 20;
 
   private DeclaredActions() {}
 
   /// A protocol whose types do not tell its actions, such as a TLA+ spec.
-  @Internal
   public interface Source {
     Set<String> declaredActions();
   }

@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import tern.engine.Internal;
 import tern.engine.text.Doubt;
 import tern.engine.text.Plain;
 import tern.engine.text.Warning;
@@ -19,7 +18,6 @@ import tern.harness.Verdict;
 ///
 /// @param warnings the notes and the doubts. A doubt that was skipped counts as a note.
 /// @param skips the properties and doubts that the user has left out of the question
-@Internal
 public record Judgement(boolean isViolated, List<Warning> warnings, Skips skips) {
   public Judgement {
     warnings = warnings.stream().map(skips::applyTo).distinct().toList();

@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tern.checker.engine.InvalidProtocolException;
-import tern.engine.Internal;
 import tern.engine.text.Doubt;
 import tern.engine.text.Plain;
 import tern.engine.text.Warning;
@@ -18,7 +17,6 @@ import tern.harness.Copy;
 /// a family of properties such as `Served(1)`.
 ///
 /// @param otherProperties the properties that a command checks beside the library's search
-@Internal
 public record Skips(List<String> names, List<String> otherProperties) implements Serializable {
   public static final Skips NONE = of(List.of());
 

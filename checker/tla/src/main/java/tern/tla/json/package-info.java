@@ -1,8 +1,6 @@
 /// A stream of JSON tokens that is independent of the parser. The parser is Jackson on a JVM, and
 /// the browser's own parser when Tern runs in a web page.
-@Internal
 @NullMarked
 package tern.tla.json;
 
 import org.jspecify.annotations.NullMarked;
-import tern.engine.Internal;

@@ -8,14 +8,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.Levels;
 import tern.checker.tlc.SpecOutline;
-import tern.engine.Internal;
 import tern.engine.usercode.OptionalWork;
 import tern.tla.config.ConfigFile;
 import tern.tla.syntax.Declaration;
 import tern.tla.syntax.ParsedSpec;
 
 /// Lists the parts of a spec and of its configuration that Tern does not check.
-@Internal
 public record LeftOutParts(SpecEvaluator spec) {
   /// Returns the parts that random walks miss.
   public List<String> ofWalks() {

@@ -21,7 +21,6 @@ import tern.checker.tlc.TlcOptions;
 import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.TlcSpec;
 import tern.checker.value.Value;
-import tern.engine.Internal;
 import tern.tla.UserError;
 import tern.tla.config.ConfigFile;
 import tern.tla.syntax.Declaration;
@@ -31,7 +30,6 @@ import tern.tla.wire.PropertyShape;
 
 /// A user's spec with its configuration, evaluated state by state. TLC starts with the first
 /// question, and again with the first one after [#close].
-@Internal
 public final class SpecEvaluator implements AutoCloseable {
   private final Path module;
   private volatile ConfigFile config;

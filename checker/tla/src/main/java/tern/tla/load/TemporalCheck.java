@@ -15,7 +15,6 @@ import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.Verdict;
-import tern.engine.Internal;
 import tern.tla.support.Excerpt;
 import tern.tla.wire.Fault;
 
@@ -23,7 +22,6 @@ import tern.tla.wire.Fault;
 ///
 /// One run is enough if they all hold. TLC stops at the first violation, so it then runs again on
 /// the other properties, or on each alone if it has not said which is violated.
-@Internal
 public final class TemporalCheck implements AutoCloseable {
   /// The maximum length of a quoted error of TLC, which may contain whole states.
   private static final int MAX_ERROR = 250;

@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import tern.engine.Internal;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -16,7 +15,6 @@ import tools.jackson.databind.node.ObjectNode;
 /// An unknown key is rejected, because ignoring it could change the meaning of the trace. The
 /// format version, which is the value of the key `tern`, rises if a release changes the meaning of
 /// a key or requires a new one.
-@Internal
 public final class HeadJson {
   /// The key that every header has. Its value is the version of the format.
   static final String FORMAT = "tern";

@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import tern.checker.value.Int;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
-import tern.engine.Internal;
 
 /// An action with its named parameters, in order, such as `HandleExportPrepAck(r0, r1)`. The
 /// parameters are empty if the trace does not record them.
@@ -61,7 +60,6 @@ public record NamedCall(String action, Map<String, Value> parameters) {
   }
 
   /// Returns this call with other names for its parameters, as in [#of].
-  @Internal
   public NamedCall named(List<String> names) {
     return of(action, names, List.copyOf(parameters.values()));
   }

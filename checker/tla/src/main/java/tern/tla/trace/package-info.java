@@ -5,9 +5,7 @@
 /// ```text
 /// file ──TraceReader──▶ Trace ──Replay──▶ Behaviour ──NdjsonTrace, ItfTrace──▶ text
 /// ```
-@Internal
 @NullMarked
 package tern.tla.trace;
 
 import org.jspecify.annotations.NullMarked;
-import tern.engine.Internal;

@@ -58,7 +58,6 @@ record Page(Path file, String text) {
               "spec/findings.md",
               "spec/coverage/COVERAGE.md",
               "spec/omissions.md",
-              "checker/PACKAGES.md",
               "checker/examples/src/test/java/tern/examples/microraft/README.md",
               "checker/studies/grpc/README.md",
               "checker/studies/kafka/README.md",
