@@ -15,13 +15,17 @@ public class Failures {
       var first = simulator.node("primary");
       var second = simulator.node("backup");
       net = simulator.unorderedNetwork();
-      net.listen(second, (from, value) -> {
-        if (throwing && value < backup) {
-          throw new IllegalStateException("went back to " + value);
-        }
-        backup = value;
-      });
-      first.step("Write", () -> net.send(first, second, ++primary)).costs(simulator.budget("writes", 2));
+      net.listen(
+          second,
+          (from, value) -> {
+            if (throwing && value < backup) {
+              throw new IllegalStateException("went back to " + value);
+            }
+            backup = value;
+          });
+      first
+          .step("Write", () -> net.send(first, second, ++primary))
+          .costs(simulator.budget("writes", 2));
       second.show(() -> backup);
     }
   }
@@ -53,20 +57,27 @@ public class Failures {
   static void fuzz(boolean throwing) {
     Fuzz.simulate(it -> new Pair(it, throwing))
         .always("Converged", it -> !it.net.inFlight().isEmpty() || it.primary == it.backup)
-        .seed(1).events(3000).untilFirst().run().requireHolds();
+        .seed(1)
+        .events(3000)
+        .untilFirst()
+        .run()
+        .requireHolds();
   }
 
   public static void main(String[] args) throws Exception {
     fail("diverges", () -> fuzz(false));
     fail("throws", () -> fuzz(true));
-    var spec = Files.writeString(Path.of("Count.tla"), """
-        ---- MODULE Count ----
-        EXTENDS Naturals
-        VARIABLE n
-        Up == n < 2 /\\ n' = n + 1
-        Spec == n = 0 /\\ [][Up]_n
-        ====
-        """);
+    var spec =
+        Files.writeString(
+            Path.of("Count.tla"),
+            """
+            ---- MODULE Count ----
+            EXTENDS Naturals
+            VARIABLE n
+            Up == n < 2 /\\ n' = n + 1
+            Spec == n = 0 /\\ [][Up]_n
+            ====
+            """);
     fail("differs", () -> SameGraph.require(new Count(), spec));
   }
 }

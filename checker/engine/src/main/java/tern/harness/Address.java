@@ -11,8 +11,7 @@ import tern.engine.Internal;
 /// @param node the actor's position in the whole system, from 0
 public record Address(String group, int index, int node) implements Comparable<Address> {
   /// The [#index] of an actor that was added alone.
-  @Internal
-  public static final int ALONE = 0;
+  @Internal public static final int ALONE = 0;
 
   @Override
   public int compareTo(Address other) {

@@ -102,10 +102,7 @@ public final class Fairness<T> {
   ///
   /// @param name the name of these steps in reports
   public static <T> Fairness<T> weak(String name, Predicate<T> test) {
-    return choosing(
-        Strength.WEAK,
-        name,
-        step -> !step.isFault() && test.test(event(step)));
+    return choosing(Strength.WEAK, name, step -> !step.isFault() && test.test(event(step)));
   }
 
   /// Returns strong fairness of the steps that [#weak()] chooses.

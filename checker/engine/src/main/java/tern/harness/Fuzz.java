@@ -28,7 +28,6 @@ import tern.engine.shrink.Triage;
 import tern.engine.simulator.CalmPhase;
 import tern.engine.simulator.DelayPolicy;
 import tern.engine.simulator.SimulationContext;
-import tern.engine.system.CurrentViolations;
 import tern.engine.system.Subject;
 import tern.engine.text.Warning;
 import tern.engine.warn.Skips;
@@ -326,5 +325,4 @@ public final class Fuzz<S, E> {
   public Sampler<S, E> sampler() {
     return fuzzed.sampler(plan.strategy);
   }
-
 }

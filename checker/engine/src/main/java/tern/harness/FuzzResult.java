@@ -65,7 +65,8 @@ public record FuzzResult<S, E>(
   public FuzzResult<S, E> requireHolds() {
     if (verdict() == Verdict.VIOLATED) {
       var parts =
-          violations.entrySet().stream().map(it -> ((ReplayedSchedule<S, E>) it.getValue()).asPartOfFailure(it.getKey()));
+          violations.entrySet().stream()
+              .map(it -> ((ReplayedSchedule<S, E>) it.getValue()).asPartOfFailure(it.getKey()));
       throw FailureReport.of(parts.toList(), summary());
     } else if (verdict() == Verdict.NOT_DECIDED) {
       throw judgement.failure(summary());

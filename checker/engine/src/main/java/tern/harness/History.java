@@ -183,7 +183,9 @@ public final class History<O, R extends @Nullable Object> {
   }
 
   private synchronized List<String> warnings() {
-    return hasResult || HistoryWatch.current().isPresent() ? List.of() : List.of(HistoryWatch.NO_RESULT);
+    return hasResult || HistoryWatch.current().isPresent()
+        ? List.of()
+        : List.of(HistoryWatch.NO_RESULT);
   }
 
   /// Checks that this history is linearizable. Intended for tests. Prints a warning on standard

@@ -23,8 +23,7 @@ public final class Violation<S, E> {
   private final Function<Paper, String> text;
 
   /// Saves the trace, and returns the lines that say how to open it.
-  @Internal
-  public final Supplier<String> save;
+  @Internal public final Supplier<String> save;
 
   /// Creates a violation whose trace no test saves.
   ///

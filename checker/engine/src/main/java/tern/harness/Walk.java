@@ -183,7 +183,9 @@ public final class Walk<S, N, M, E> {
 
   /// Returns the diagram of the actors' operations, if they are not linearizable.
   private Optional<String> historyFailure() {
-    return initial instanceof ActorWorld ? ((ActorWorld<?>) state()).historyFailure() : Optional.empty();
+    return initial instanceof ActorWorld
+        ? ((ActorWorld<?>) state()).historyFailure()
+        : Optional.empty();
   }
 
   /// Returns the steps taken so far, to be drawn in any format.

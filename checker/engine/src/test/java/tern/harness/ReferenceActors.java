@@ -35,7 +35,8 @@ public record ReferenceActors(
   /// A state of the system.
   ///
   /// @param channels the messages on each route that has any; sorted unless the network is ordered
-  public record State(List<Local> actors, Map<Route, List<Integer>> channels, Map<String, Integer> left) {
+  public record State(
+      List<Local> actors, Map<Route, List<Integer>> channels, Map<String, Integer> left) {
     public int inFlight() {
       return channels.values().stream().mapToInt(List::size).sum();
     }

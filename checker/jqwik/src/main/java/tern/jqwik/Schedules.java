@@ -85,7 +85,8 @@ public final class Schedules {
     }
   }
 
-  private record Sample<S, E>(Sampler<S, E> sampler, ReplayedSchedule<S, E> value, BooleanSupplier isOver)
+  private record Sample<S, E>(
+      Sampler<S, E> sampler, ReplayedSchedule<S, E> value, BooleanSupplier isOver)
       implements Shrinkable<Schedule<S, E>> {
     @Override
     public Stream<Shrinkable<Schedule<S, E>>> shrink() {

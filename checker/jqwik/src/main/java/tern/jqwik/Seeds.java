@@ -5,8 +5,8 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ArbitrarySupplier;
 
-/// Supplies random seeds that do not shrink. jqwik would shrink a plain `long`, and repeat the whole
-/// search for each smaller seed.
+/// Supplies random seeds that do not shrink. jqwik would shrink a plain `long`, and repeat the
+/// whole search for each smaller seed.
 ///
 /// ```java
 /// @Property(tries = 20)

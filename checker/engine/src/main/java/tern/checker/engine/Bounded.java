@@ -22,5 +22,4 @@ public interface Bounded<S> {
   static <S> List<Predicate<S>> of(NodeSystem<S, ?, ?, ?> system) {
     return system instanceof Bounded<?> bounded ? ((Bounded<S>) bounded).bounds() : List.of();
   }
-
 }

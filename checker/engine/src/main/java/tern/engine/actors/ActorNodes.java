@@ -108,7 +108,8 @@ public final class ActorNodes<M> {
   }
 
   /// Returns the nodes of a system. The first call for a system runs its `define`.
-  @SuppressWarnings({"unchecked", "ReferenceEquality"}) public // a system is built with its own messages
+  @SuppressWarnings({"unchecked", "ReferenceEquality"})
+  public // a system is built with its own messages
   static <M> ActorNodes<M> of(ActorSystem<M> system) {
     var last = recent;
     if (last == null || last.system != system) {
@@ -221,7 +222,8 @@ public final class ActorNodes<M> {
   /// Runs the handler of an event again, and returns for each of its moves the values that it has
   /// chosen. A move that several choices lead to gets the first of them. For one of an actor's own
   /// steps, the result has the moves of all of them.
-  @SuppressWarnings("unchecked") public // an event of this system has one of its messages
+  @SuppressWarnings("unchecked")
+  public // an event of this system has one of its messages
   Map<Move<?, ?, ?>, List<@Nullable Object>> chosenIn(ActorEvent event, ActorState value) {
     var chosen = new HashMap<Move<?, ?, ?>, List<@Nullable Object>>();
     var moves = new Moves(event.actor(), value, chosen);
@@ -263,7 +265,8 @@ public final class ActorNodes<M> {
   }
 
   /// Returns the moves that deliver, lose or duplicate a message to an actor.
-  public List<Move<ActorState, Envelope<M>, ActorEvent>> receive(ActorState value, Envelope<M> mail) {
+  public List<Move<ActorState, Envelope<M>, ActorEvent>> receive(
+      ActorState value, Envelope<M> mail) {
     var self = mail.to();
     var moves = new Moves(self, value, /* chosen= */ null);
     var loss = new ActorEvent.Lose(self, mail.from(), mail.message());

@@ -2,9 +2,9 @@ package tern.engine.actors;
 
 import org.jspecify.annotations.Nullable;
 
-/// An exception that a handler has thrown after spending from a budget. It
-/// counts only in a state in which the budget is not empty, and a handler does not see budgets. So
-/// the exception becomes a note to the actor itself, which fails the step if that is taken.
+/// An exception that a handler has thrown after spending from a budget. It counts only in a state
+/// in which the budget is not empty, and a handler does not see budgets. So the exception becomes a
+/// note to the actor itself, which fails the step if that is taken.
 ///
 /// Two failures are equal if their descriptions are.
 public final class DeferredFailure {

@@ -8,9 +8,8 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.engine.text.Text;
 import tern.harness.Address;
 
-/// Enumerates the combinations of a handler's choices, depth first. The
-/// handler runs once for each. A run repeats the choices of the run before it, up to the last that
-/// has a further option.
+/// Enumerates the combinations of a handler's choices, depth first. The handler runs once for each.
+/// A run repeats the choices of the run before it, up to the last that has a further option.
 public final class HandlerChoices {
   /// The maximum number of runs of one handler.
   static final int MAX_RUNS = 100_000;

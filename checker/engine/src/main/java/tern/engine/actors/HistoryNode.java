@@ -83,7 +83,8 @@ public final class HistoryNode<H> implements HistoryVariable<H> {
   }
 
   /// Returns the value of the variable's node after a note.
-  @SuppressWarnings("unchecked") public // the node holds only values of this variable
+  @SuppressWarnings("unchecked")
+  public // the node holds only values of this variable
   ActorState after(ActorState node, Object note) {
     var value = (H) node.state();
     for (var rule : rules) {

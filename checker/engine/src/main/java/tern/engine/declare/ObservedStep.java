@@ -8,4 +8,9 @@ import java.util.function.Supplier;
 /// @param isFault whether the step is a fault of an unreliable network, and so none of the protocol
 /// @param state returns the state from which the step is taken
 public record ObservedStep(
-    Object event, String action, int node, boolean weaklyFair, boolean isFault, Supplier<?> state) {}
+    Object event,
+    String action,
+    int node,
+    boolean weaklyFair,
+    boolean isFault,
+    Supplier<?> state) {}

@@ -15,7 +15,8 @@ public final class PropertyLists {
   private PropertyLists() {}
 
   /// Returns the properties that a protocol declares through [Promises], if it does.
-  @SuppressWarnings("unchecked") public // a protocol declares properties of its own state type
+  @SuppressWarnings("unchecked")
+  public // a protocol declares properties of its own state type
   static <S> List<Property<S>> declaredBy(NodeSystem<S, ?, ?, ?> protocol) {
     if (!(protocol instanceof Promises<?> promises)) {
       return List.of();
@@ -54,5 +55,4 @@ public final class PropertyLists {
   public static <S> List<Property<S>> withoutLiveness(List<Property<S>> properties) {
     return properties.stream().filter(it -> !it.kind().isLiveness()).toList();
   }
-
 }

@@ -23,9 +23,9 @@ import tern.engine.system.Question;
 import tern.engine.system.Thrown;
 import tern.engine.usercode.Watchdog;
 
-/// A search that keeps equal but [distinguishable][tern.engine.reflect.Details] values
-/// apart, beside a graph that has merged them. Its states are those of real runs, and it expands
-/// only the ones that it is asked about. Not thread-safe.
+/// A search that keeps equal but [distinguishable][tern.engine.reflect.Details] values apart,
+/// beside a graph that has merged them. Its states are those of real runs, and it expands only the
+/// ones that it is asked about. Not thread-safe.
 final class ApartSearch<S, N, E> {
   private static final int MAX_RECENT = 1 << 16;
 

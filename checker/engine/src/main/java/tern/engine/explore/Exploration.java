@@ -243,8 +243,8 @@ final class Exploration<S, N, M, E> {
     violations.report(graph.expanded(), this::reportViolation);
   }
 
-  /// Reports a violation. If equal but distinguishable values have been merged, the
-  /// protocol may be unable to take its path. The search that keeps them apart then reports it.
+  /// Reports a violation. If equal but distinguishable values have been merged, the protocol may be
+  /// unable to take its path. The search that keeps them apart then reports it.
   private void reportViolation(String violation) {
     try {
       if (cache.round != null || graph.hasOnlyRealViolations()) {

@@ -16,8 +16,8 @@ import tern.engine.text.Text;
 import tern.engine.usercode.Watchdog;
 
 /// Tests the rule that equal states behave alike, for the
-/// [distinguishable][tern.engine.reflect.Details] values that a search has merged. It
-/// compares the states of an [ApartSearch] with the merged ones.
+/// [distinguishable][tern.engine.reflect.Details] values that a search has merged. It compares the
+/// states of an [ApartSearch] with the merged ones.
 ///
 /// A set of n elements has n! orders, so the test is complete only on a small graph. Otherwise it
 /// takes a sample: the states nearest to the start, and those of random walks. Neither depends on

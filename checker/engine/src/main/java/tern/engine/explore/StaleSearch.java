@@ -43,8 +43,8 @@ import tern.engine.usercode.Watchdog;
 /// **Only a wrong drop from a queue leads to states that no run has.** All rounds and replays share
 /// their ids, so a value of such a state could stand for an equal, reachable one. On an ordered
 /// network, the rounds therefore give way to an unreduced search with new ids as soon as they have
-/// merged any values. On a persistent network, an idle message keeps out an equal
-/// one, so the [Explorer] uses no rounds there once it keeps equal values apart.
+/// merged any values. On a persistent network, an idle message keeps out an equal one, so the
+/// [Explorer] uses no rounds there once it keeps equal values apart.
 final class StaleSearch<S, N, M, E> {
   /// The reason why the rounds give way after they have merged values.
   static final String EQUAL_VALUES_DIFFER =

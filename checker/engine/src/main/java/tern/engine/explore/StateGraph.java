@@ -286,8 +286,8 @@ public final class StateGraph<S, E> {
     return size;
   }
 
-  /// Returns how many of the states that this run has checked are outside the system's
-  /// bound. They count towards [#size] and [#expanded], but have no steps.
+  /// Returns how many of the states that this run has checked are outside the system's bound. They
+  /// count towards [#size] and [#expanded], but have no steps.
   public int outside() {
     return outside;
   }

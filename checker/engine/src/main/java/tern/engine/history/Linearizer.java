@@ -90,7 +90,8 @@ public final class Linearizer<S extends @Nullable Object, O, R extends @Nullable
   private record Answer<S extends @Nullable Object>(S state, int call) {}
 
   /// The first operation whose result no linearization explains, with the results that it can have.
-  public record Failure<O, R extends @Nullable Object>(Call<O, R> call, Set<@Nullable Object> results) {}
+  public record Failure<O, R extends @Nullable Object>(
+      Call<O, R> call, Set<@Nullable Object> results) {}
 
   /// A point of the search.
   ///
@@ -157,8 +158,9 @@ public final class Linearizer<S extends @Nullable Object, O, R extends @Nullable
   /// take turns, so that a key with a long search does not hide the failure of another.
   ///
   /// @param beforeCall runs before each call of the model, and may throw to end the search
-  public static <S extends @Nullable Object, O, R extends @Nullable Object> Optional<Failure<O, R>> check(
-      List<Call<O, R>> calls, Sequential<S, O, R> model, Runnable beforeCall) {
+  public static <S extends @Nullable Object, O, R extends @Nullable Object>
+      Optional<Failure<O, R>> check(
+          List<Call<O, R>> calls, Sequential<S, O, R> model, Runnable beforeCall) {
     var keys = new LinkedHashMap<Object, List<Call<O, R>>>();
     for (var call : calls) {
       keys.computeIfAbsent(model.key(call.operation()), Linearizer::listForNewKey).add(call);

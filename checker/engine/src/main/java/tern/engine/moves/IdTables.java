@@ -87,7 +87,8 @@ public final class IdTables<N, M, E> {
   }
 
   /// Like [#find], but assigns an id to a value that has none.
-  @SuppressWarnings("unchecked") public // the caller passes the kind of value that `valueAt` returns
+  @SuppressWarnings("unchecked")
+  public // the caller passes the kind of value that `valueAt` returns
   int intern(int place, Object value) {
     if (place < values.size()) {
       return values.get(place).intern((N) value);

@@ -51,7 +51,8 @@ public final class LinkContents {
   ///   channel; see [#message] and [#position]
   /// @param rests for each message, the id of the sequence that remains in the channel once that
   ///   message is taken
-  @SuppressWarnings("ArrayRecordComponent") public // instances are never compared
+  @SuppressWarnings("ArrayRecordComponent")
+  public // instances are never compared
   record Inbox(int[] deliverables, int[] rests) {
     private static final Inbox NONE = new Inbox(new int[0], new int[0]);
 

@@ -21,7 +21,8 @@ import tern.engine.system.Thrown;
 /// @param thrown what the protocol threw instead of returning its moves, or null
 /// @param fair the weakly fair moves
 /// @param optional the optional moves
-@SuppressWarnings("ArrayRecordComponent") public // instances are never compared
+@SuppressWarnings("ArrayRecordComponent")
+public // instances are never compared
 record PackedMoves(@Nullable String failure, @Nullable Thrown thrown, int[] fair, int[] optional) {
   static final PackedMoves NONE =
       new PackedMoves(/* failure= */ null, /* thrown= */ null, new int[0], new int[0]);

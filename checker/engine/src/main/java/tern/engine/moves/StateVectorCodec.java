@@ -18,9 +18,9 @@ import tern.engine.store.SlowPath;
 import tern.engine.system.CurrentViolations;
 import tern.engine.system.MergedValues;
 
-/// Converts the states of a state machine to vectors and back. Each component of
-/// the state's record has a place in the vector, and each of its distinct values is stored once.
-/// The first initial state determines the places. Thread-safe.
+/// Converts the states of a state machine to vectors and back. Each component of the state's record
+/// has a place in the vector, and each of its distinct values is stored once. The first initial
+/// state determines the places. Thread-safe.
 ///
 /// A state is split only if its record's constructor builds the same state from the stored
 /// components, and none has a field that `equals` ignores. Any other state is stored whole, in the

@@ -80,8 +80,8 @@ public final class TransitionCache<S, N, M, E> {
   /// The encoding of a state machine's states, or null if each node has one place.
   public final @Nullable StateVectorCodec<N> machineCodec;
 
-  /// The equal but [distinguishable][tern.engine.reflect.Details] values that this cache
-  /// has given one id.
+  /// The equal but [distinguishable][tern.engine.reflect.Details] values that this cache has given
+  /// one id.
   public final MergedValues mergedValues;
 
   /// The renamings of a search under symmetry reduction, or null.

@@ -17,9 +17,9 @@ import tern.engine.usercode.Watchdog;
 import tern.harness.ActorSystem;
 import tern.harness.Property;
 
-/// Prepares actors for a search that drops stale messages. That search
-/// has wrong values for the network and for the budgets of its faults, so this class refuses a
-/// property or a bound that reads them.
+/// Prepares actors for a search that drops stale messages. That search has wrong values for the
+/// network and for the budgets of its faults, so this class refuses a property or a bound that
+/// reads them.
 public final class StaleReduction<S, E> {
   private static final List<String> NETWORK_BUDGETS =
       List.of(ActorBudgets.LOSSES, ActorBudgets.DUPLICATES);

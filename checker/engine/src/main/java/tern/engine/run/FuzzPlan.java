@@ -37,7 +37,8 @@ public final class FuzzPlan {
   public Supplier<@Nullable CorpusDirectory> corpus = () -> null;
 
   // The settings that only commands change; see the methods of Fuzz.
-  public Function<Subject, Triage> triage = it -> new Triage(it, Causes.NONE, Shrinker.DEFAULT_STATES);
+  public Function<Subject, Triage> triage =
+      it -> new Triage(it, Causes.NONE, Shrinker.DEFAULT_STATES);
   public Predicate<String> isReported = unused -> true;
   public Predicate<CampaignStatistics> isOver = unused -> false;
   public Supplier<List<Warning>> otherWarnings = List::of;

@@ -204,7 +204,8 @@ public final class FuzzSearch<S, E> {
     var shrunk = campaign.examine(raw, triage).orElse(null);
     if (shrunk != null && !campaign.isBroken()) {
       var seenAs = List.of(shrunk.raw());
-      report(shrunk, campaign.watch(() -> fuzzed.plainReplayer().confirm(shrunk.schedule(), seenAs)));
+      report(
+          shrunk, campaign.watch(() -> fuzzed.plainReplayer().confirm(shrunk.schedule(), seenAs)));
     }
   }
 
@@ -250,7 +251,8 @@ public final class FuzzSearch<S, E> {
       warnings.addAll(campaign.watch(() -> endWalks(holds)));
       warnings.addAll(SimulationChecklists.doubts(fuzzed.system.takeFailures()));
       fuzzed.lackOfProperties().ifPresent(warnings::add);
-      FuzzedProtocol.unreached(unreached.stream().filter(plan.isReported).toList()).ifPresent(warnings::add);
+      FuzzedProtocol.unreached(unreached.stream().filter(plan.isReported).toList())
+          .ifPresent(warnings::add);
       warnings.removeIf(it -> !holds && !it.outlastsViolation());
     }
     warnings.addAll(plan.otherWarnings.get());

@@ -63,7 +63,8 @@ final class IgnoredMessages {
   }
 
   /// Whether the handler takes a message, and does nothing with it.
-  private static <M> boolean changesNothing(ActorDeclarations<M> actors, ActorState before, Envelope<M> mail) {
+  private static <M> boolean changesNothing(
+      ActorDeclarations<M> actors, ActorState before, Envelope<M> mail) {
     Watchdog.atStart();
     var self = mail.to();
     var actor = actors.roster().behaviour(self);
@@ -74,8 +75,7 @@ final class IgnoredMessages {
             before,
             new HandlerChoices(self),
             me -> actor.receive(before.state(), mail.from(), mail.message(), me));
-    boolean isRecorded =
-        !actors.histories().notifying(new HistoryNode.Received(mail)).isEmpty();
+    boolean isRecorded = !actors.histories().notifying(new HistoryNode.Received(mail)).isEmpty();
     return !outcomes.isEmpty()
         && outcomes.stream().allMatch(it -> it.ignored() || !isRecorded)
         && outcomes.stream()

@@ -82,7 +82,8 @@ public final class JqwikSummary {
   }
 
   /// Draws a schedule from the [copy][#copyOf] of a sampler.
-  public synchronized <S, E> ReplayedSchedule<S, E> draw(Sampler<S, E> original, long seed, int steps) {
+  public synchronized <S, E> ReplayedSchedule<S, E> draw(
+      Sampler<S, E> original, long seed, int steps) {
     var sampler = copyOf(original);
     var schedule = sampler.draw(seed, steps);
     if (seeds.add(seed)) {

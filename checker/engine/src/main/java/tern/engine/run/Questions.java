@@ -13,12 +13,15 @@ public final class Questions {
 
   /// Returns the question of each property that is not about liveness, in order.
   public static <S, N> List<Question<S, N>> of(List<Property<S>> properties) {
-    return PropertyLists.withoutLiveness(properties).stream().map(Questions::<S, N>question).toList();
+    return PropertyLists.withoutLiveness(properties).stream()
+        .map(Questions::<S, N>question)
+        .toList();
   }
 
   /// Returns the watch with which a random walk follows the liveness properties.
   static <S> LivenessWatch<S> watch(List<Property<S>> properties) {
-    return new LivenessWatch<>(PropertyLists.liveness(properties).stream().map(Questions::goal).toList());
+    return new LivenessWatch<>(
+        PropertyLists.liveness(properties).stream().map(Questions::goal).toList());
   }
 
   private static <S> LivenessWatch.Goal<S> goal(Property<S> it) {

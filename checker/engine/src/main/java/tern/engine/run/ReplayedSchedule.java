@@ -53,7 +53,8 @@ public final class ReplayedSchedule<S, E> implements Schedule<S, E> {
   /// Creates a schedule.
   ///
   /// @param remarks the lines between the diagram and the violations, such as exceptions
-  ReplayedSchedule(List<String> steps, ReplayedRun<S, E> run, List<String> violations, String remarks) {
+  ReplayedSchedule(
+      List<String> steps, ReplayedRun<S, E> run, List<String> violations, String remarks) {
     this.steps = List.copyOf(steps);
     this.run = run;
     this.violations = List.copyOf(violations);

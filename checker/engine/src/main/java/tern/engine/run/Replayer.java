@@ -229,7 +229,8 @@ final class Replayer<S, E> {
   /// Returns a schedule with the violations that were seen, without running the protocol.
   ///
   /// @param why a sentence that says why the schedule has no states
-  static <S, E> ReplayedSchedule<S, E> asSeen(List<String> steps, List<RawViolation> seen, String why) {
+  static <S, E> ReplayedSchedule<S, E> asSeen(
+      List<String> steps, List<RawViolation> seen, String why) {
     var schedule =
         new ReplayedSchedule<S, E>(
             steps,

@@ -64,8 +64,7 @@ public final class Sampler<S, E> {
   public ReplayedSchedule<S, E> draw(long seed, int steps) {
     var schedule = replayer.observe(() -> walk(seed, steps));
     draws++;
-    return schedule.whenItHolds(
-        () -> earlyWarnings().filter(printed::add).forEach(Warning::print));
+    return schedule.whenItHolds(() -> earlyWarnings().filter(printed::add).forEach(Warning::print));
   }
 
   private List<String> walk(long seed, int steps) {
@@ -100,7 +99,11 @@ public final class Sampler<S, E> {
   /// omission disables. A candidate that has a violation also has the schedule's own.
   public Stream<Schedule<S, E>> shorter(Schedule<S, E> schedule) {
     return candidates(
-        (ReplayedSchedule<S, E>) schedule, () -> false, Stream.empty(), List.of(it -> it.shrink(Shrinker.DEFAULT_STATES))).map(it -> it);
+            (ReplayedSchedule<S, E>) schedule,
+            () -> false,
+            Stream.empty(),
+            List.of(it -> it.shrink(Shrinker.DEFAULT_STATES)))
+        .map(it -> it);
   }
 
   /// Like [#shorter], but offers the result of each phase of the shrinker, so that a limit on the
@@ -159,7 +162,8 @@ public final class Sampler<S, E> {
         .map(it -> it.shortening(schedule));
   }
 
-  private static boolean keepsViolation(ReplayedSchedule<?, ?> longer, ReplayedSchedule<?, ?> shorter) {
+  private static boolean keepsViolation(
+      ReplayedSchedule<?, ?> longer, ReplayedSchedule<?, ?> shorter) {
     return longer.holds() || shorter.violations.contains(longer.violations.getFirst());
   }
 }

@@ -40,7 +40,8 @@ final class StateFields {
     }
   }
 
-  private static void forEachOfWorld(ActorWorld<?> world, BiConsumer<String, @Nullable Object> visitor) {
+  private static void forEachOfWorld(
+      ActorWorld<?> world, BiConsumer<String, @Nullable Object> visitor) {
     var actors = world.actors();
     for (var actor : actors.roster().addresses()) {
       var node = world.node(actor);

@@ -32,9 +32,7 @@ final class SizeCheck {
     var explorer = new Explorer(Runtime.getRuntime().availableProcessors()).catching();
     for (int limit : List.of(MAX_STATES / 100, MAX_STATES / 10, MAX_STATES)) {
       var limits = new Limits(limit, MAX_TIME, Runtime.getRuntime().maxMemory());
-      var graph =
-          explorer.explore(
-              system, Questions.of(properties), limits, ExploreProgress.NONE);
+      var graph = explorer.explore(system, Questions.of(properties), limits, ExploreProgress.NONE);
       if (graph.complete() && graph.size() <= MAX_STATES) {
         return graph;
       }

@@ -144,7 +144,11 @@ public final class CalmPhase<S> {
     private final List<Property<S>> unreachedGoals = new ArrayList<>(goals);
     private final List<Property<S>> unbrokenInvariants;
 
-    Run(WalkSimulator simulator, S state, List<Property<S>> invariants, CurrentViolations violated) {
+    Run(
+        WalkSimulator simulator,
+        S state,
+        List<Property<S>> invariants,
+        CurrentViolations violated) {
       this.simulator = simulator;
       this.state = state;
       this.violated = violated;

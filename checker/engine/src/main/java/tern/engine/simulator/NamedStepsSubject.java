@@ -38,7 +38,8 @@ public final class NamedStepsSubject<S extends Simulation> extends MutableSubjec
   /// The enabled steps and the outline at the start of a walk.
   private record Beginning(List<Choice> enabled, String outline) {}
 
-  public NamedStepsSubject(Supplier<S> start, List<Property<S>> invariants, SimulationContext context) {
+  public NamedStepsSubject(
+      Supplier<S> start, List<Property<S>> invariants, SimulationContext context) {
     super(invariants, context);
     this.start = start;
   }

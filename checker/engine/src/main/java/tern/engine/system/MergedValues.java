@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import tern.engine.reflect.Details;
 import tern.engine.reflect.Details.Detail;
 
-/// The record of the equal but [distinguishable][tern.engine.reflect.Details] values that a
-/// search has taken for one value: the fields in which they differ. Thread-safe.
+/// The record of the equal but [distinguishable][tern.engine.reflect.Details] values that a search
+/// has taken for one value: the fields in which they differ. Thread-safe.
 public final class MergedValues {
   private final SortedSet<String> fields = new TreeSet<>();
 

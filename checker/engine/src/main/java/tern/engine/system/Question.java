@@ -74,8 +74,8 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
   public record OfStatePair<S, N>(BiPredicate<S, S> test) implements Scope<S, N> {}
 
   /// A test on the global state that applies only where every enabled step, if any, is idle. It
-  /// counts as true in all other states, in a state with a fatal failure, and outside the
-  /// bound. All such questions of one search must have the same rule `idle`.
+  /// counts as true in all other states, in a state with a fatal failure, and outside the bound.
+  /// All such questions of one search must have the same rule `idle`.
   public record AtEnd<S, N>(Predicate<S> test, IdleSteps idle) implements Scope<S, N> {}
 
   /// A function of all node values that reads only a projection of each value. It is computed in

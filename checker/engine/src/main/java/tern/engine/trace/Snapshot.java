@@ -17,7 +17,8 @@ public record Snapshot<N, M>(List<N> nodes, List<List<Sent<M>>> links, List<Inte
   public record Sent<M>(M message, int step) {}
 
   /// Returns a snapshot in which every message counts as sent at the start.
-  public static <N, M> Snapshot<N, M> of(List<N> nodes, List<List<M>> links, List<Integer> budgets) {
+  public static <N, M> Snapshot<N, M> of(
+      List<N> nodes, List<List<M>> links, List<Integer> budgets) {
     return new Snapshot<>(
         List.copyOf(nodes),
         links.stream().map(Snapshot::sentAtStart).toList(),

@@ -27,7 +27,8 @@ public final class TransitionDescriber<N, M> {
   }
 
   /// Describes a transition that has been applied to the state `from`.
-  public Happening describe(Snapshot<N, M> from, Transition<N, M, ?> transition, Outcome<N, M> outcome) {
+  public Happening describe(
+      Snapshot<N, M> from, Transition<N, M, ?> transition, Outcome<N, M> outcome) {
     var move = transition.move();
     var received = received(transition.delivery());
     var changes =

@@ -143,7 +143,8 @@ class StaleRefusalsTest {
           "inFlight()", read(World::inFlight),
           "network()", read(World::network),
           "variables()", read(World::variables),
-          "equals(Object)", read(it -> it.equals(ActorWorld.of(it).with(List.of(List.of()), List.of()))),
+          "equals(Object)",
+              read(it -> it.equals(ActorWorld.of(it).with(List.of(List.of()), List.of()))),
           "hashCode()", read(World::hashCode),
           "toString()", read(World::toString));
 

@@ -13,7 +13,8 @@ import tern.engine.explore.RandomSystem.Whole;
 
 /// A system in which the first and the last node each greet one other node of their choice, and the
 /// last node's greeting is answered. Each node counts its steps.
-public record Gossip(int count, List<Link> links) implements NodeSystem<Whole, Integer, Bit, String> {
+public record Gossip(int count, List<Link> links)
+    implements NodeSystem<Whole, Integer, Bit, String> {
   public static Gossip pairs(int count) {
     return new Gossip(
         count,

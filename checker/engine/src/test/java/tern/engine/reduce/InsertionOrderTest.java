@@ -100,8 +100,7 @@ class InsertionOrderTest {
     var unserved =
         List.of(Property.<State<LinkedHashSet<Integer>>>always("Unserved", it -> it.served < 0));
 
-    new Explorer(1)
-        .explore(Guard.of(queue), Questions.of(unserved), Limits.NONE, progress);
+    new Explorer(1).explore(Guard.of(queue), Questions.of(unserved), Limits.NONE, progress);
 
     assertEquals(List.of("Unserved", "Unserved"), reported);
   }

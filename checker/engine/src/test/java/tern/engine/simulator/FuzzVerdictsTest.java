@@ -135,7 +135,8 @@ class FuzzVerdictsTest {
           sim.node("a").step("Beat", () -> {}).fair();
           return clock;
         });
-    long start = new WalkSimulator(0, null, new SimulationContext(new DelayPolicy())).clock().millis();
+    long start =
+        new WalkSimulator(0, null, new SimulationContext(new DelayPolicy())).clock().millis();
     fuzz.afterCalm("Prompt", clock -> clock.millis() - start < 1_000).calmSteps(2);
     var warnings = fuzz.seed(1).steps(10).events(2_000).skip("calm").requireHolds().warnings();
     assertTrue(warnings.getFirst().startsWith("a calm phase reached"), warnings::toString);

@@ -16,7 +16,8 @@ import tern.harness.StateMachine;
 /// Pins the failures that the README and `docs/your-kernel.md` show.
 final class ShardFailureTest {
   /// A kernel whose frozen store accepts writes.
-  record Leaky(int attempts, boolean checksAttempt) implements StateMachine<Shard.State, Shard.Event> {
+  record Leaky(int attempts, boolean checksAttempt)
+      implements StateMachine<Shard.State, Shard.Event> {
     @Override
     public Shard.State initial() {
       return new Shard(attempts).initial();
@@ -35,7 +36,8 @@ final class ShardFailureTest {
   @Test
   void theReplayNamesAStepThatOnlyTheKernelAllows() {
     var comparison = SameGraph.of(new Leaky(1, true), ShardTest.SPEC);
-    var message = assertThrows(AssertionError.class, () -> comparison.replay(1_000, 7)).getMessage() + "";
+    var message =
+        assertThrows(AssertionError.class, () -> comparison.replay(1_000, 7)).getMessage() + "";
     var expected =
         """
         Step 2, Write, is allowed only by the class

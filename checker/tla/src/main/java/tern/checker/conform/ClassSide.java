@@ -27,8 +27,8 @@ import tern.harness.Property;
 import tern.tla.load.SpecEvaluator;
 import tern.tla.wire.Fault;
 
-/// A user's protocol as one side of a comparison: its states as far as they have been expanded, their
-/// translation, and the differences from the spec that its bounds allow.
+/// A user's protocol as one side of a comparison: its states as far as they have been expanded,
+/// their translation, and the differences from the spec that its bounds allow.
 final class ClassSide<S, E> implements AllowedDifferences {
   final LazyStateGraph<S, ?, E> search;
   final StateComparer<S, E> comparer;
@@ -50,7 +50,10 @@ final class ClassSide<S, E> implements AllowedDifferences {
   ///
   /// @throws TlcException if the spec lacks a predicate that the comparison requires
   ClassSide(
-      SpecComparison<S, E> comparison, @Nullable SpecEvaluator unconstrained, SpecOutline outline, Limits limits) {
+      SpecComparison<S, E> comparison,
+      @Nullable SpecEvaluator unconstrained,
+      SpecOutline outline,
+      Limits limits) {
     this.properties = comparison.properties;
     this.translation = new ClassTranslation<>(comparison.mapping);
     this.comparesNames = comparison.comparesNames();
@@ -90,8 +93,7 @@ final class ClassSide<S, E> implements AllowedDifferences {
 
   @Override
   public boolean isOutside(int state) {
-    return !bounds.isEmpty()
-        && PropertyGuard.excludes(bounds, search.graph().state(state));
+    return !bounds.isEmpty() && PropertyGuard.excludes(bounds, search.graph().state(state));
   }
 
   @Override

@@ -23,8 +23,8 @@ import tern.tla.config.ConfigFile;
 import tern.tla.load.SpecEvaluator;
 import tern.tla.wire.Fault;
 
-/// The states in which a replay has compared a protocol with its spec. It grows only along steps that
-/// TLC has computed and the protocol has matched, so no value is converted from TLA+ to Java.
+/// The states in which a replay has compared a protocol with its spec. It grows only along steps
+/// that TLC has computed and the protocol has matched, so no value is converted from TLA+ to Java.
 final class ComparedGraph<S, E> {
   final SpecComparison<S, E> comparison;
   final SpecEvaluator spec;
@@ -51,7 +51,8 @@ final class ComparedGraph<S, E> {
   /// @param edges the steps that both sides have
   /// @param violated the invariants of either side that are false
   /// @param failure null if the sides agree, and the spec meets its configuration
-  record Node<S, E>(List<Edge<E>> edges, List<String> violated, @Nullable ReplayFailure<S, E> failure) {}
+  record Node<S, E>(
+      List<Edge<E>> edges, List<String> violated, @Nullable ReplayFailure<S, E> failure) {}
 
   ComparedGraph(SpecComparison<S, E> comparison, SpecEvaluator spec) {
     this.comparison = comparison;
@@ -60,7 +61,8 @@ final class ComparedGraph<S, E> {
     this.side = new ClassSide<>(comparison, unconstrained, spec.service().outline(), Limits.NONE);
     this.neverEnabled = new TreeSet<>(spec.service().listedActions());
     this.javaSide = side.comparer.javaSide;
-    this.ownInvariants = comparison.properties.stream().filter(it -> it.kind() == Property.Kind.ALWAYS).toList();
+    this.ownInvariants =
+        comparison.properties.stream().filter(it -> it.kind() == Property.Kind.ALWAYS).toList();
     side.sharedIndexes.forEach(it -> predicates.add(comparison.properties.get(it).name()));
     this.sharedCount = predicates.size();
     predicates.addAll(spec.invariants());
@@ -78,7 +80,8 @@ final class ComparedGraph<S, E> {
       throw new ReplayReport<>(comparison).ofFinding(finding, /* origin= */ "");
     }
     var numbers = javaSide.initialStates();
-    var starts = theirs.stream().sorted().map(it -> Objects.requireNonNull(numbers.get(it))).toList();
+    var starts =
+        theirs.stream().sorted().map(it -> Objects.requireNonNull(numbers.get(it))).toList();
     waiting.addAll(starts);
     return starts;
   }
@@ -142,9 +145,14 @@ final class ComparedGraph<S, E> {
       return failing(new ReplayFailure.Differs<>(result.finding()));
     }
     if (!neverEnabled.isEmpty()) {
-      steps.forEach(step -> step.chains().forEach(it -> it.calls().forEach(call -> neverEnabled.remove(call.name()))));
+      steps.forEach(step ->
+          step.chains()
+              .forEach(it -> it.calls().forEach(call -> neverEnabled.remove(call.name()))));
     }
-    edges.stream().map(Edge::target).filter(it -> it != number && !isCompared(it) && !answers.isRequested(it)).forEach(waiting::add);
+    edges.stream()
+        .map(Edge::target)
+        .filter(it -> it != number && !isCompared(it) && !answers.isRequested(it))
+        .forEach(waiting::add);
     var inSpec = falseInvariants(truths.subList(sharedCount, truths.size()));
     var violated = new ArrayList<>(inSpec);
     var own = side.search.graph().state(number);

@@ -26,15 +26,25 @@ final class ContainerBuilder {
   /// The classes that stand in for an interface. The first one that implements it is taken.
   private static final List<Class<?>> DEFAULTS =
       List.of(
-          ArrayList.class, LinkedList.class, LinkedHashSet.class, TreeSet.class, LinkedHashMap.class, TreeMap.class,
-          Vector.class, io.vavr.collection.List.class, io.vavr.collection.HashSet.class,
-          io.vavr.collection.TreeSet.class, io.vavr.collection.HashMap.class, io.vavr.collection.TreeMap.class,
-          HashMultimap.class, TreeMultimap.class);
+          ArrayList.class,
+          LinkedList.class,
+          LinkedHashSet.class,
+          TreeSet.class,
+          LinkedHashMap.class,
+          TreeMap.class,
+          Vector.class,
+          io.vavr.collection.List.class,
+          io.vavr.collection.HashSet.class,
+          io.vavr.collection.TreeSet.class,
+          io.vavr.collection.HashMap.class,
+          io.vavr.collection.TreeMap.class,
+          HashMultimap.class,
+          TreeMultimap.class);
 
   private ContainerBuilder() {}
 
-  /// Returns an instance of `type` with the same parts as a list, a set or a map of the JDK. The parts
-  /// of a multimap are a map to lists or to sets.
+  /// Returns an instance of `type` with the same parts as a list, a set or a map of the JDK. The
+  /// parts of a multimap are a map to lists or to sets.
   ///
   /// @throws IllegalArgumentException if there is none
   static Object build(Class<?> type, Object parts) {
@@ -46,7 +56,8 @@ final class ContainerBuilder {
         }
         case TUPLE -> tuple((List<?>) parts);
         case MULTIMAP -> multimap(implementation(type, Multimap.class), (Map<?, ?>) parts);
-        default -> type.isInstance(parts) ? parts : copy(implementation(type, parts.getClass()), parts);
+        default ->
+            type.isInstance(parts) ? parts : copy(implementation(type, parts.getClass()), parts);
       };
     } catch (InvocationTargetException e) {
       throw new IllegalArgumentException(
@@ -77,19 +88,24 @@ final class ContainerBuilder {
         return method.invoke(null, parts);
       }
     }
-    return type.getConstructor(parts instanceof Map ? Map.class : Collection.class).newInstance(parts);
+    return type.getConstructor(parts instanceof Map ? Map.class : Collection.class)
+        .newInstance(parts);
   }
 
   private static Object tuple(List<?> parts) throws ReflectiveOperationException {
     var types = Collections.nCopies(parts.size(), Object.class).toArray(Class<?>[]::new);
-    return io.vavr.Tuple.class.getMethod(parts.isEmpty() ? "empty" : "of", types).invoke(null, parts.toArray());
+    return io.vavr.Tuple.class
+        .getMethod(parts.isEmpty() ? "empty" : "of", types)
+        .invoke(null, parts.toArray());
   }
 
-  private static Object multimap(Class<?> type, Map<?, ?> parts) throws ReflectiveOperationException {
+  private static Object multimap(Class<?> type, Map<?, ?> parts)
+      throws ReflectiveOperationException {
     boolean hasSets = parts.values().stream().anyMatch(Set.class::isInstance);
     var builder = type.getMethod(hasSets ? "withSet" : "withSeq").invoke(null);
     var entries = new ArrayList<Object>();
-    parts.forEach((key, values) -> ((Collection<?>) values).forEach(it -> entries.add(io.vavr.Tuple.of(key, it))));
+    parts.forEach((key, values) ->
+        ((Collection<?>) values).forEach(it -> entries.add(io.vavr.Tuple.of(key, it))));
     return builder.getClass().getMethod("ofEntries", Iterable.class).invoke(builder, entries);
   }
 }

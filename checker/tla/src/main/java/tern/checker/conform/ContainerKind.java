@@ -18,9 +18,9 @@ import tern.engine.Internal;
 import tern.engine.reflect.PerClass;
 import tern.tla.trace.Fields;
 
-/// The table of the containers that have a TLA+ value. The translation to TLA+, the one for a driver's
-/// parameters and the types of predicates all read it. The first row with a supertype of a class
-/// applies.
+/// The table of the containers that have a TLA+ value. The translation to TLA+, the one for a
+/// driver's parameters and the types of predicates all read it. The first row with a supertype of a
+/// class applies.
 @Internal
 public enum ContainerKind {
   /// A set of at most one element.

@@ -41,7 +41,8 @@ final class KeptTlc {
   /// All that two replays must have in common to share a process.
   ///
   /// @param entries the configuration, without the values that can change
-  private record Key(Path module, List<String> texts, List<Path> library, TlcJar jar, String entries) {}
+  private record Key(
+      Path module, List<String> texts, List<Path> library, TlcJar jar, String entries) {}
 
   private KeptTlc(Key key, ParsedSpec modules, ConfigFile config, Map<String, Value> constants) {
     this.key = key;
@@ -56,7 +57,8 @@ final class KeptTlc {
     var module = comparison.module;
     var config = comparison.config;
     var modules = new ParsedSpec(module, comparison.library);
-    var constants = mayHaveOverrides(comparison, jar) ? Map.<String, Value>of() : changeable(config);
+    var constants =
+        mayHaveOverrides(comparison, jar) ? Map.<String, Value>of() : changeable(config);
     var blank = config;
     for (var name : constants.keySet()) {
       blank = blank.with(name, "0");
@@ -94,7 +96,8 @@ final class KeptTlc {
     if (config.assignments().stream().allMatch(it -> it.isLiteral() && it.sign().is("="))) {
       assigned.effective().stream()
           .filter(it -> it.names().isEmpty())
-          .forEach(it -> assigned.value(it).ifPresent(value -> values.put(it.name().text(), value)));
+          .forEach(
+              it -> assigned.value(it).ifPresent(value -> values.put(it.name().text(), value)));
     }
     return values;
   }

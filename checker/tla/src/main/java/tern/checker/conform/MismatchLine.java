@@ -13,8 +13,8 @@ import tern.checker.value.Value;
 import tern.engine.Internal;
 import tern.tla.support.Excerpt;
 
-/// Summarises a [Mismatch] in one line, which names the step and the field that differ. A build tool
-/// may show nothing else of a failure.
+/// Summarises a [Mismatch] in one line, which names the step and the field that differ. A build
+/// tool may show nothing else of a failure.
 @Internal
 public final class MismatchLine {
   private static final int MAX_VALUE_LENGTH = 120;
@@ -24,10 +24,13 @@ public final class MismatchLine {
   static String of(Mismatch mismatch, Unmatched unmatched) {
     return switch (mismatch) {
       case Mismatch.Beginning it ->
-          "The initial states differ" + (it.differences().isEmpty() ? "" : ": " + first(it.differences()));
-      case Mismatch.Steps(var path, var unused, var extra) -> ofStep(path.size() + 1, extra.getFirst(), unmatched);
+          "The initial states differ"
+              + (it.differences().isEmpty() ? "" : ": " + first(it.differences()));
+      case Mismatch.Steps(var path, var unused, var extra) ->
+          ofStep(path.size() + 1, extra.getFirst(), unmatched);
       case Mismatch.Truth it ->
-          "%s, %s is %s in the spec, and %s in the class".formatted(after(it.path()), it.predicate(), it.spec(), it.kernel());
+          "%s, %s is %s in the spec, and %s in the class"
+              .formatted(after(it.path()), it.predicate(), it.spec(), it.kernel());
       case Mismatch.Unevaluated it -> after(it.path()) + ", TLC cannot evaluate the spec";
       case Mismatch.Violation(var properties, var behaviour) ->
           after(behaviour.steps().stream().skip(1).map(TraceStep::action).toList())
@@ -39,7 +42,9 @@ public final class MismatchLine {
 
   /// Returns the beginning of a sentence about the state at the end of a path.
   static String after(List<ActionCall> path) {
-    return path.isEmpty() ? "In the initial state" : "After step %s, %s".formatted(path.size(), path.getLast());
+    return path.isEmpty()
+        ? "In the initial state"
+        : "After step %s, %s".formatted(path.size(), path.getLast());
   }
 
   private static String ofStep(int number, ExtraStep extra, Unmatched unmatched) {
@@ -57,7 +62,12 @@ public final class MismatchLine {
     }
     var side = extra.side() == Side.SPEC ? "spec" : "class";
     return "Step %s, %s, %s"
-        .formatted(number, action, differences.isEmpty() ? "is allowed only by the " + side : "gives different states: " + first(differences));
+        .formatted(
+            number,
+            action,
+            differences.isEmpty()
+                ? "is allowed only by the " + side
+                : "gives different states: " + first(differences));
   }
 
   private static String first(List<Difference> differences) {
@@ -68,7 +78,8 @@ public final class MismatchLine {
   public static String of(Difference difference, String left, String right) {
     if (!difference.concernsSets()) {
       return "%s is %s in the %s, and %s in the %s"
-          .formatted(difference.path(), text(difference.left()), left, text(difference.right()), right);
+          .formatted(
+              difference.path(), text(difference.left()), left, text(difference.right()), right);
     }
     var parts = new ArrayList<String>();
     addElements(parts, difference.left(), left);

@@ -13,7 +13,8 @@ sealed interface ReplayFailure<S, E> {
   ///
   /// @param properties the violated properties; empty for a deadlock
   /// @param last the violating step from the state, or null if the state itself is at fault
-  record Violates<S, E>(List<String> properties, @Nullable TraceStep last) implements ReplayFailure<S, E> {}
+  record Violates<S, E>(List<String> properties, @Nullable TraceStep last)
+      implements ReplayFailure<S, E> {}
 
   /// The protocol or one of its properties throws.
   record Throws<S, E>(Throwable exception) implements ReplayFailure<S, E> {}

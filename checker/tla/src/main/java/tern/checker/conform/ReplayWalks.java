@@ -63,8 +63,8 @@ final class ReplayWalks<S, E> {
     return false;
   }
 
-  /// Begins a walk, and takes it to a new state. After the nth walk that has found none, n walks begin
-  /// in the oldest waiting states instead. So a small model is soon compared completely.
+  /// Begins a walk, and takes it to a new state. After the nth walk that has found none, n walks
+  /// begin in the oldest waiting states instead. So a small model is soon compared completely.
   private Walk nextWalk(List<Integer> starts) {
     if (walksFromWaiting == 0) {
       var walk = new Walk(starts.get(random.nextInt(starts.size())));
@@ -114,8 +114,14 @@ final class ReplayWalks<S, E> {
   private List<Option<E>> optionsOf(int state) {
     return graph.at(state).edges().stream()
         .filter(it -> it.target() != state)
-        .map(it -> new Option<>(it, graph.comparison.protocol.action(it.event()), calls.computeIfAbsent(it.event(), event -> "call " + it.step().action())))
-        .sorted(Comparator.<Option<E>, String>comparing(Option::call).thenComparing(it -> it.edge.step().state()))
+        .map(it ->
+            new Option<>(
+                it,
+                graph.comparison.protocol.action(it.event()),
+                calls.computeIfAbsent(it.event(), event -> "call " + it.step().action())))
+        .sorted(
+            Comparator.<Option<E>, String>comparing(Option::call)
+                .thenComparing(it -> it.edge.step().state()))
         .toList();
   }
 }

@@ -32,17 +32,23 @@ record RouteShrinker<S, E>(ComparedGraph<S, E> graph, List<Integer> starts) {
 
   private Route<E> withoutRuns(Route<E> route, int size) {
     var best = route;
-    for (int from = best.length() - size; from >= 0; from = Math.min(from - 1, best.length() - size)) {
+    for (int from = best.length() - size;
+        from >= 0;
+        from = Math.min(from - 1, best.length() - size)) {
       var rest = new Route<>(best.start(), new Cut(from, from + size).apply(best.edges()));
-      best = retake(rest, /* replaces= */ false).or(() -> retake(rest, /* replaces= */ true)).orElse(best);
+      best =
+          retake(rest, /* replaces= */ false)
+              .or(() -> retake(rest, /* replaces= */ true))
+              .orElse(best);
     }
     return best;
   }
 
-  /// Takes some steps again, and returns them if they lead to a failure. A disabled step is left out.
+  /// Takes some steps again, and returns them if they lead to a failure. A disabled step is left
+  /// out.
   ///
-  /// @param replaces whether the most similar call of its action is taken instead, since the removal
-  ///   of steps changes parameters such as epochs
+  /// @param replaces whether the most similar call of its action is taken instead, since the
+  ///   removal of steps changes parameters such as epochs
   private Optional<Route<E>> retake(Route<E> wanted, boolean replaces) {
     var route = new Route<E>(wanted.start(), new ArrayList<>());
     for (var step : wanted.edges()) {
@@ -51,7 +57,7 @@ record RouteShrinker<S, E>(ComparedGraph<S, E> graph, List<Integer> starts) {
       if (node.failure() == null) {
         node.edges().stream()
             .filter(it -> replaces ? isSameAction(it, step) : it.step().action().equals(call))
-            .min(Comparator.comparing(it -> Diff.between(parameters(it), parameters(step)).size()))
+            .min(Comparator.comparingInt(it -> Diff.between(parameters(it), parameters(step)).size()))
             .ifPresent(route.edges()::add);
       }
     }

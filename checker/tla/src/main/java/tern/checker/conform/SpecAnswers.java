@@ -13,8 +13,8 @@ import tern.checker.tlc.SpecStep;
 import tern.checker.tlc.TlcException;
 import tern.checker.value.Value;
 
-/// Asks TLC for the steps and the predicates of states before they are needed, so that it works while
-/// the protocol does. Several states travel together, since they share most of their values.
+/// Asks TLC for the steps and the predicates of states before they are needed, so that it works
+/// while the protocol does. Several states travel together, since they share most of their values.
 final class SpecAnswers {
   private static final int BATCH_SIZE = 4;
 

@@ -9,8 +9,8 @@ import tern.engine.explore.Limits;
 import tern.engine.text.Warning;
 import tern.tla.wire.PropertyShape;
 
-/// Runs the two replays of [SameGraph], which compare a protocol with its spec as [Conformance] does,
-/// but only in the states of some behaviours.
+/// Runs the two replays of [SameGraph], which compare a protocol with its spec as [Conformance]
+/// does, but only in the states of some behaviours.
 record SpecReplay<S, E>(SpecComparison<S, E> comparison, TlcJar jar) {
   Replayed walk(int states, long seed) {
     return run((graph, tlc) -> {
@@ -26,7 +26,10 @@ record SpecReplay<S, E>(SpecComparison<S, E> comparison, TlcJar jar) {
       }
       var violated = graph.violated().toList();
       violated.forEach(it ->
-          tlc.note(Warning.note(it + " does not hold in a replayed state; to fail on that, use Check, or make it an INVARIANT of the .cfg file")));
+          tlc.note(
+              Warning.note(
+                  it
+                      + " does not hold in a replayed state; to fail on that, use Check, or make it an INVARIANT of the .cfg file")));
       return new Replayed(graph.size(), graph.neverEnabled(), violated, /* ending= */ "");
     });
   }
@@ -41,23 +44,27 @@ record SpecReplay<S, E>(SpecComparison<S, E> comparison, TlcJar jar) {
   }
 
   private Replayed run(BiFunction<ComparedGraph<S, E>, KeptTlc, Replayed> job) {
-    return KeptTlc.use(comparison, jar, tlc -> {
-      var graph = new ComparedGraph<>(comparison, tlc.spec);
-      Replayed result;
-      try {
-        result = job.apply(graph, tlc);
-      } catch (AssertionError difference) {
-        reportRemarks(tlc);
-        throw difference;
-      }
-      graph.side.search.requireUnchanged();
-      reportRemarks(tlc);
-      Warning.notes(graph.side.warnings(graph::isCompared)).forEach(tlc::note);
-      tlc.spec.shapes().stream()
-          .filter(PropertyShape::hasLiveness)
-          .forEach(it -> tlc.note(Warning.note("a replay cannot check the liveness of " + it.name())));
-      return result;
-    });
+    return KeptTlc.use(
+        comparison,
+        jar,
+        tlc -> {
+          var graph = new ComparedGraph<>(comparison, tlc.spec);
+          Replayed result;
+          try {
+            result = job.apply(graph, tlc);
+          } catch (AssertionError difference) {
+            reportRemarks(tlc);
+            throw difference;
+          }
+          graph.side.search.requireUnchanged();
+          reportRemarks(tlc);
+          Warning.notes(graph.side.warnings(graph::isCompared)).forEach(tlc::note);
+          tlc.spec.shapes().stream()
+              .filter(PropertyShape::hasLiveness)
+              .forEach(it ->
+                  tlc.note(Warning.note("a replay cannot check the liveness of " + it.name())));
+          return result;
+        });
   }
 
   /// Prints the notes on the spec. Throws for a doubt, which leaves even a difference undecided.

@@ -109,7 +109,8 @@ final class StateComparer<S, E> {
 
   /// Returns the finding for a state in which TLC cannot evaluate the spec.
   Finding<S, E> unevaluated(int at, Fault fault) {
-    var mismatch = new Mismatch.Unevaluated(javaSide.path(at), javaSide.value(at), fault.toString());
+    var mismatch =
+        new Mismatch.Unevaluated(javaSide.path(at), javaSide.value(at), fault.toString());
     return findingAt(javaSide, at, mismatch, Unmatched.NONE);
   }
 
@@ -128,7 +129,8 @@ final class StateComparer<S, E> {
     if (!differing.isEmpty()) {
       int first = differing.nextSetBit(0);
       boolean holds = truths.get(first);
-      var mismatch = new Mismatch.Truth(path, state, javaSide.predicates().get(first), !holds, holds);
+      var mismatch =
+          new Mismatch.Truth(path, state, javaSide.predicates().get(first), !holds, holds);
       return findingAt(unmerged, number, mismatch, Unmatched.NONE);
     } else if (!matcher.keys(state, spec).equals(matcher.keys(state, ours))) {
       var mismatch = new Mismatch.Steps(path, state, StepComparison.extraSteps(spec, ours));

@@ -52,7 +52,9 @@ final class StoredReplay<S, E> implements ReplayTarget {
 
   /// Reads a trace. If it has states, the name of an action that the spec lacks is dropped.
   private static Trace read(Path file, ComparedGraph<?, ?> graph) {
-    var trace = TraceReader.parse(file.toString(), TraceReader.text(file), new TraceSpec(Map.of(), name -> true));
+    var trace =
+        TraceReader.parse(
+            file.toString(), TraceReader.text(file), new TraceSpec(Map.of(), name -> true));
     var actions = graph.spec.service().outline().actions();
     var steps =
         trace.steps().stream()
@@ -60,7 +62,8 @@ final class StoredReplay<S, E> implements ReplayTarget {
                 it.state() == null || (it.call() != null && actions.contains(it.call().action()))
                     ? it
                     : new RecordedStep(it.line(), /* call= */ null, it.state()));
-    return new Trace(trace.file(), trace.line(), trace.head(), steps.toList(), trace.repeated(), trace.format());
+    return new Trace(
+        trace.file(), trace.line(), trace.head(), steps.toList(), trace.repeated(), trace.format());
   }
 
   /// Follows the trace, and returns the reason why it was not followed to its end, if any.
@@ -72,11 +75,18 @@ final class StoredReplay<S, E> implements ReplayTarget {
       return Optional.empty();
     }
     var place = trace.file() + ":" + found.line();
-    var reason = found.what() + found.differences().stream().findFirst().map(it -> ": " + MismatchLine.of(it, "trace", "spec")).orElse("");
+    var reason =
+        found.what()
+            + found.differences().stream()
+                .findFirst()
+                .map(it -> ": " + MismatchLine.of(it, "trace", "spec"))
+                .orElse("");
     if (found.step() == 0) {
       throw new UserError(place + ": " + reason);
     }
-    return Optional.of(Plain.of("%s: neither side allows step %s, since %s".formatted(place, found.step(), reason)));
+    return Optional.of(
+        Plain.of(
+            "%s: neither side allows step %s, since %s".formatted(place, found.step(), reason)));
   }
 
   private void requireAgreement() {
@@ -93,7 +103,8 @@ final class StoredReplay<S, E> implements ReplayTarget {
         !isOutside
             && graph.at(route.end()).failure() instanceof ReplayFailure.Violates<S, E> it
             && it.properties().isEmpty();
-    return Stream.concat(violatedBySteps.stream(), Stream.ofNullable(isDeadlock ? "NoDeadlock" : null));
+    return Stream.concat(
+        violatedBySteps.stream(), Stream.ofNullable(isDeadlock ? "NoDeadlock" : null));
   }
 
   @Override
@@ -110,7 +121,8 @@ final class StoredReplay<S, E> implements ReplayTarget {
   public List<ValuePath.Move> moves(Value state, @Nullable NamedCall call) {
     if (isOutside) {
       throw new UserError(
-          "%s goes beyond a constraint of the spec: use the constants of the run that wrote it".formatted(trace.file()));
+          "%s goes beyond a constraint of the spec: use the constants of the run that wrote it"
+              .formatted(trace.file()));
     }
     var all = graph.spec.steps(state);
     // TLC's traces have its own name of a step, which may be `Next`.
@@ -122,23 +134,28 @@ final class StoredReplay<S, E> implements ReplayTarget {
             .toList();
     if (call != null && !trace.hasStates() && moves.size() > 1) {
       throw new UserError(
-          "%s has no states, but %s has several outcomes: store the trace with its states".formatted(trace.file(), call));
+          "%s has no states, but %s has several outcomes: store the trace with its states"
+              .formatted(trace.file(), call));
     }
     return moves;
   }
 
   private boolean calls(SpecStep step, @Nullable NamedCall recorded) {
     return recorded != null
-        && step.chains().stream().flatMap(it -> it.calls().stream()).anyMatch(it -> names(recorded, it));
+        && step.chains().stream()
+            .flatMap(it -> it.calls().stream())
+            .anyMatch(it -> names(recorded, it));
   }
 
   /// Whether a step of the trace names a call. With states, the name of the action is enough.
   private boolean names(NamedCall recorded, ActionCall call) {
-    return recorded.action().equals(call.name()) && (trace.hasStates() || recorded.matches(named(call)));
+    return recorded.action().equals(call.name())
+        && (trace.hasStates() || recorded.matches(named(call)));
   }
 
   private NamedCall named(ActionCall call) {
-    var signature = graph.spec.service().signatures().getOrDefault(call.name(), ActionSignature.UNKNOWN);
+    var signature =
+        graph.spec.service().signatures().getOrDefault(call.name(), ActionSignature.UNKNOWN);
     return NamedCall.of(call.name(), signature.parameters(), call.parameters());
   }
 
@@ -159,7 +176,10 @@ final class StoredReplay<S, E> implements ReplayTarget {
     if (isOutside || next.equals(state)) {
       return;
     }
-    var edge = graph.at(route.end()).edges().stream().filter(it -> it.step().state().equals(next)).findFirst();
+    var edge =
+        graph.at(route.end()).edges().stream()
+            .filter(it -> it.step().state().equals(next))
+            .findFirst();
     isOutside = edge.isEmpty();
     violatedBySteps.addAll(graph.violatedBy(state, next, edge.isPresent()));
     edge.ifPresent(route.edges()::add);

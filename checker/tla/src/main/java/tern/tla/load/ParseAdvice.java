@@ -31,7 +31,8 @@ public final class ParseAdvice {
 
   /// Returns an exception that also says what to do, or else `failure` itself. Throws a `UserError`
   /// if the module is in an encoding that Tern does not read.
-  public static TlcException addTo(TlcException failure, Path module, ConfigFile config, TlcJar tlc) {
+  public static TlcException addTo(
+      TlcException failure, Path module, ConfigFile config, TlcJar tlc) {
     var fault = new ValueModules(config).translate(failure.fault());
     if (fault.kind() == Fault.Kind.PARSE) {
       var unused = TextFiles.requireText(module.toString(), TextFiles.decode(bytes(module)));

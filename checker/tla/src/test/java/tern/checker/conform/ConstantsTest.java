@@ -29,7 +29,8 @@ final class ConstantsTest {
   }
 
   /// Returns the entries of the configuration, without `SPECIFICATION Spec`.
-  private String config(String declarations, @Nullable String file, Object protocol) throws IOException {
+  private String config(String declarations, @Nullable String file, Object protocol)
+      throws IOException {
     var module = directory.resolve("Top.tla");
     Files.writeString(module, "CONSTANT old\n---- MODULE Top ----\n" + declarations + "\n====");
     if (file != null) {
@@ -66,40 +67,51 @@ final class ConstantsTest {
   void aComponentReplacesTheValueOfTheFile() throws IOException {
     assertEquals(
         "CONSTANTS other <- Op none = none most = 3; VIEW V",
-        config("CONSTANT most", "CONSTANTS other <- Op (* most = 3 *) none = none most = 2\nVIEW V", new Holder(3)));
-    assertEquals(List.of("Top.cfg:2: most is 2 in this file but 3 in Holder, whose value counts"), notes);
+        config(
+            "CONSTANT most",
+            "CONSTANTS other <- Op (* most = 3 *) none = none most = 2\nVIEW V",
+            new Holder(3)));
+    assertEquals(
+        List.of("Top.cfg:2: most is 2 in this file but 3 in Holder, whose value counts"), notes);
   }
 
   @Test
   void aFileNeedNotRepeatAComponent() throws IOException {
-    assertEquals("INVARIANT I; CONSTANT most = 3", config("CONSTANT most", "INVARIANT I", new Holder(3)));
+    assertEquals(
+        "INVARIANT I; CONSTANT most = 3", config("CONSTANT most", "INVARIANT I", new Holder(3)));
     assertEquals(List.of(), notes);
   }
 
   @Test
   void modelValuesStayModelValues() throws IOException {
     var both = new Holder(Set.of(Town.values()));
-    assertEquals("CONSTANT most = { east , west }", config("CONSTANT most", "CONSTANT most = {east}", both));
     assertEquals(
-        "CONSTANT most = { \"east\" , \"west\" }", config("CONSTANT most", "CONSTANT most = {\"east\"}", both));
+        "CONSTANT most = { east , west }", config("CONSTANT most", "CONSTANT most = {east}", both));
+    assertEquals(
+        "CONSTANT most = { \"east\" , \"west\" }",
+        config("CONSTANT most", "CONSTANT most = {\"east\"}", both));
   }
 
   @Test
   void aSubstitutionAndAComponentWithoutAValueAreLeftAlone() throws IOException {
-    assertEquals("CONSTANT most <- Op", config("CONSTANT most", "CONSTANT most <- Op", new Holder(3)));
-    assertEquals("CONSTANT most = 2", config("CONSTANT most", "CONSTANT most = 2", new Holder(0.5)));
+    assertEquals(
+        "CONSTANT most <- Op", config("CONSTANT most", "CONSTANT most <- Op", new Holder(3)));
+    assertEquals(
+        "CONSTANT most = 2", config("CONSTANT most", "CONSTANT most = 2", new Holder(0.5)));
   }
 
   @Test
   void aNegativeNumberAndASequenceNeedNoFile() throws IOException {
-    assertEquals("CONSTANT most = << -1 , 2 >>", config("CONSTANT most", null, new Holder(List.of(-1, 2))));
+    assertEquals(
+        "CONSTANT most = << -1 , 2 >>", config("CONSTANT most", null, new Holder(List.of(-1, 2))));
   }
 
   @Test
   void aValueThatTlcWouldMisreadIsRefused() {
     assertEquals(
         "Top.tla: TLC cannot read \"a\\\"b\" in a configuration: define an operator with the value of most, and write CONSTANT most <- ItsName in the .cfg file",
-        assertThrows(UserError.class, () -> config("CONSTANT most", null, new Holder("a\"b"))).getMessage());
+        assertThrows(UserError.class, () -> config("CONSTANT most", null, new Holder("a\"b")))
+            .getMessage());
     assertThrows(UserError.class, () -> config("CONSTANT most", null, new Holder(Map.of("a", 1))));
   }
 
@@ -107,6 +119,9 @@ final class ConstantsTest {
   void aComponentOfAnotherTypeIsRefused() {
     assertEquals(
         "Top.cfg:2: most is {\"a\"} in this file but 3 in Holder: give both the same type, or rename one",
-        assertThrows(UserError.class, () -> config("CONSTANT most", "CONSTANT most = {a}", new Holder(3))).getMessage());
+        assertThrows(
+                UserError.class,
+                () -> config("CONSTANT most", "CONSTANT most = {a}", new Holder(3)))
+            .getMessage());
   }
 }

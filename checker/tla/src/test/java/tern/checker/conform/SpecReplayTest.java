@@ -117,7 +117,8 @@ final class SpecReplayTest {
       } else if (has(Planted.THROWS, now)) {
         throw new IllegalStateException("no key");
       } else if (!has(Planted.STICKS, now)) {
-        steps.add(new Step<>(Event.Thaw, new State(!Thaws, has(Planted.FORGETS, now) ? 0 : now.writes)));
+        steps.add(
+            new Step<>(Event.Thaw, new State(!Thaws, has(Planted.FORGETS, now) ? 0 : now.writes)));
       }
       if ((!now.frozen || has(Planted.LEAKS, now)) && now.writes < Max) {
         steps.add(new Step<>(Event.Write, new State(now.frozen, now.writes + 1)));
@@ -127,7 +128,8 @@ final class SpecReplayTest {
 
     @Override
     public List<Property<State>> properties() {
-      return List.of(Property.always("Few", it -> it.writes < 2 || (it.frozen && has(Planted.MISJUDGES, it))));
+      return List.of(
+          Property.always("Few", it -> it.writes < 2 || (it.frozen && has(Planted.MISJUDGES, it))));
     }
   }
 
@@ -139,11 +141,15 @@ final class SpecReplayTest {
 
   private static SameGraph<State, Event> configured(Gate gate, String entries) throws IOException {
     var file = Files.createTempFile(directory, "Gate", ".cfg");
-    return SameGraph.of(gate, module).config(Files.writeString(file, "SPECIFICATION Spec\n" + entries));
+    return SameGraph.of(gate, module)
+        .config(Files.writeString(file, "SPECIFICATION Spec\n" + entries));
   }
 
   private static String headline(Executable replay) {
-    return String.valueOf(assertThrows(AssertionError.class, replay).getMessage()).lines().findFirst().orElseThrow();
+    return String.valueOf(assertThrows(AssertionError.class, replay).getMessage())
+        .lines()
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test
@@ -178,7 +184,9 @@ final class SpecReplayTest {
 
   @Test
   void otherConstantsKeepTlcButAnEditedModuleDoesNot() throws IOException {
-    var copy = Files.writeString(Files.createDirectory(directory.resolve("copy")).resolve("Gate.tla"), MODULE);
+    var copy =
+        Files.writeString(
+            Files.createDirectory(directory.resolve("copy")).resolve("Gate.tla"), MODULE);
     var processes = new HashSet<Object>();
     for (int max = 1; max < 5; max++) {
       var comparison = new SpecComparison<>(new Gate(max), copy, ComparisonOptions.DEFAULT);
@@ -211,7 +219,8 @@ final class SpecReplayTest {
     var after = SameGraph.of(new Gate(2, false, Planted.NONE), module).replay(trace);
     assertEquals(List.of(), after.violated());
     assertEquals(
-        trace + ":15: neither side allows step 3, since Thaw leads to a different state: frozen is FALSE in the trace, and TRUE in the spec",
+        trace
+            + ":15: neither side allows step 3, since Thaw leads to a different state: frozen is FALSE in the trace, and TRUE in the spec",
         after.ending());
     var smaller = SameGraph.of(new Gate(1), module).replay(trace).ending();
     assertTrue(smaller.endsWith("step 4, since Write is not enabled; enabled: Freeze"), smaller);
@@ -220,15 +229,19 @@ final class SpecReplayTest {
   @Test
   @Tag("exhaustive")
   void aCounterexampleMayEndBeyondAConstraint() throws IOException {
-    var result = configured(new Gate(2), "INVARIANT Few CONSTRAINT Few PROPERTY Stays").replay(trace);
+    var result =
+        configured(new Gate(2), "INVARIANT Few CONSTRAINT Few PROPERTY Stays").replay(trace);
     assertEquals(List.of("Few", "Stays"), result.violated());
     assertEquals("", result.ending());
   }
 
   @Test
   void aTraceWithoutStatesIsComparedToo() throws IOException {
-    var steps = Stream.of("Write", "Write", "Write", "Freeze").map("{\"action\":\"%s\"}\n"::formatted);
-    var file = Files.writeString(directory.resolve("steps.ndjson"), "{\"tern\":1}\n" + steps.collect(joining()));
+    var steps =
+        Stream.of("Write", "Write", "Write", "Freeze").map("{\"action\":\"%s\"}\n"::formatted);
+    var file =
+        Files.writeString(
+            directory.resolve("steps.ndjson"), "{\"tern\":1}\n" + steps.collect(joining()));
     assertEquals(5, SameGraph.of(new Gate(9), module).replay(file).states());
     assertEquals(
         "Step 5, Write, is allowed only by the class",
@@ -237,21 +250,31 @@ final class SpecReplayTest {
 
   @Test
   void aTraceOfAnotherSpecIsRefused() throws IOException {
-    var other = Files.writeString(directory.resolve("other.out"), TRACE.replace("writes = 0", "writes = 7"));
+    var other =
+        Files.writeString(
+            directory.resolve("other.out"), TRACE.replace("writes = 0", "writes = 7"));
     assertEquals(
-        other + ":3: the initial state differs from the model's: writes is 7 in the trace, and 0 in the spec",
-        assertThrows(UserError.class, () -> SameGraph.of(new Gate(2), module).replay(other)).getMessage());
+        other
+            + ":3: the initial state differs from the model's: writes is 7 in the trace, and 0 in the spec",
+        assertThrows(UserError.class, () -> SameGraph.of(new Gate(2), module).replay(other))
+            .getMessage());
   }
 
   @Test
   @Tag("exhaustive")
   void theMethodsForDriversPointToTheReplayAndToTheField() throws IOException {
-    var config = Files.writeString(directory.resolve("Fixed.cfg"), "SPECIFICATION Spec CONSTANTS Max = 2 Thaws = FALSE");
+    var config =
+        Files.writeString(
+            directory.resolve("Fixed.cfg"), "SPECIFICATION Spec CONSTANTS Max = 2 Thaws = FALSE");
     var spec = Spec.of(module, config);
-    var refusal = assertThrows(UserError.class, () -> spec.behaviour("Write").replayOn(new Gate(2)));
-    assertTrue(refusal.getMessage().contains("SameGraph.of(protocol, module).replay"), refusal.getMessage());
+    var refusal =
+        assertThrows(UserError.class, () -> spec.behaviour("Write").replayOn(new Gate(2)));
+    assertTrue(
+        refusal.getMessage().contains("SameGraph.of(protocol, module).replay"),
+        refusal.getMessage());
     assertEquals(
-        trace + ":15: this step is not a step of Gate.tla: after Thaw, frozen is FALSE in the trace, and TRUE in the spec",
+        trace
+            + ":15: this step is not a step of Gate.tla: after Thaw, frozen is FALSE in the trace, and TRUE in the spec",
         assertThrows(UserError.class, () -> spec.behaviour(trace)).getMessage());
   }
 

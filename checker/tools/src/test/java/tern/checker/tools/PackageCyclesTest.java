@@ -89,10 +89,6 @@ class PackageCyclesTest {
 
   @Test
   void packagesHaveNoCycles() {
-    slices()
-        .assignedFrom(new ByPackage())
-        .should()
-        .beFreeOfCycles()
-        .check(CLASSES);
+    slices().assignedFrom(new ByPackage()).should().beFreeOfCycles().check(CLASSES);
   }
 }
