@@ -23,15 +23,19 @@
       <includes>
         <include>LICENSE</include>
         <include>README.md</include>
-        <include>*/README.md</include>
+        <include>kernel/*.md</include>
         <include>docs/**</include>
         <include>spec/**</include>
         <include>checker/*.md</include>
+        <include>checker/*/README.md</include>
         <include>checker/assignments/templates/**</include>
         <!-- The sources and samples that the manual links to or reads. ManualTest checks this list. -->
         <include>kernel/src/main/java/**</include>
         <include>checker/*/src/main/java/**</include>
         <include>checker/examples/src/**</include>
+        <include>checker/examples/locks/**</include>
+        <include>checker/examples/Payment.java</include>
+        <include>checker/ceph/src/test/java/tern/checker/explore/JavaInvariantTest.java</include>
         <include>checker/studies/*/README.md</include>
         <include>checker/studies/*/pom.xml</include>
         <include>checker/studies/*/src/**</include>

@@ -286,7 +286,7 @@ public final class Fuzz<S, E> {
 
   /// Returns the adapter through which a campaign runs the protocol. The fuzzer only detects
   /// violations, so the adapter checks the negation of each `sometimes` property, under a name that
-  /// ends in [CurrentViolations#GOAL].
+  /// ends in `CurrentViolations.GOAL`.
   @Internal
   public Subject subject() {
     return fuzzed.subject();

@@ -15,6 +15,33 @@ import tern.engine.Internal;
 /// `Set.of()` for an empty `EnumSet`. Equal states must therefore behave alike; see
 /// `docs/reference/library.md`. Steps whose order differs between JVMs may change the
 /// counterexample, but no verdict.
+///
+/// Tern throws this exception if in any step:
+///
+/// - a state, message or event is changed in place. In a class without `equals`, mark a field that
+///   is only a cache as `transient`;
+/// - a step returns a new array, or a new object without `equals` and `hashCode`, because equal
+///   states would never be recognised;
+/// - a handler changes a field of its `Actor`;
+/// - a node sends on another node's link, or a message in an inbox is not a `Mail` from its sender;
+/// - two messages in a bag or set differ only in the identity of an object, such as a lambda;
+/// - an address, budget, link or node does not exist, a result is `null`, or two properties have
+///   one name.
+///
+/// It also refuses a declaration that it would ignore:
+///
+/// - `properties()` without its interface, or a property of `define` that an overriding
+///   `properties()` drops;
+/// - in an exhaustive search, `bounds()` without its interface, and likewise `fairness()` if
+///   liveness is checked;
+/// - an `initial()` that is not among the `initialStates()`;
+/// - an `Unreliable` network with a number of faults, but no `Fault`;
+/// - a property that is added to a `Fuzz` after `Schedules.of`, or one that a `Stage` is given and
+///   cannot check.
+///
+/// A search that finds nothing is refused if the protocol has meanwhile changed one of its own
+/// fields, or a variable that it has captured. Keep such a value in the state, or in a `transient`
+/// field if no step depends on it.
 public final class InvalidProtocolException extends IllegalArgumentException {
   private static final long serialVersionUID = 1;
 

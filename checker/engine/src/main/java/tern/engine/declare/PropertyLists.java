@@ -36,7 +36,7 @@ public final class PropertyLists {
 
   /// Joins two lists of properties. A property that is in both lists counts once.
   ///
-  /// @throws InvalidProtocolException if two other properties have one name
+  /// @throws tern.checker.engine.InvalidProtocolException if two other properties have one name
   public static <S> List<Property<S>> union(List<Property<S>> first, List<Property<S>> more) {
     var all =
         Stream.concat(first.stream(), more.stream().filter(it -> !first.contains(it))).toList();

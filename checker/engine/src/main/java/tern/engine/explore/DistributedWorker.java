@@ -138,7 +138,7 @@ public final class DistributedWorker<S, N, M, E> {
 
   /// Returns the values that occur in successors of the checked states, and have no id yet.
   ///
-  /// @throws InvalidProtocolException if a value cannot be encoded
+  /// @throws tern.checker.engine.InvalidProtocolException if a value cannot be encoded
   public List<Value> newValues() {
     system.ids.requireNoVariants();
     var values = new ArrayList<Value>();

@@ -57,7 +57,7 @@ public final class Explorer {
   /// the properties in `questions` in each state, and continues past states that violate them. Use
   /// [StateGraph#complete] to find out whether the result is complete.
   ///
-  /// @throws ExplorationException if the system or a question throws
+  /// @throws tern.engine.system.ExplorationException if the system or a question throws
   /// @throws InvalidProtocolException if the system breaks the rules of [NodeSystem], or two
   ///   questions have one name
   public <S, N, M, E> StateGraph<S, E> explore(

@@ -5,6 +5,11 @@
 /// and computing successors is a series of lookups ([Expander]). For steps that commute, only one
 /// order is looked up ([SleepSets]). A state machine's steps never recur, so none is kept, and its
 /// states are stored by component ([StateVectorCodec]).
+///
+/// A property of an actor system is evaluated once for each combination of the nodes and channels
+/// that it reads, so linearizability is decided once for each distinct history. Under symmetry, a
+/// successor is replaced by its representative as a vector (`RenamingCache`), so the caches still
+/// apply. Sleep sets apply neither there nor in a search that drops stale messages.
 @NullMarked
 package tern.engine.moves;
 

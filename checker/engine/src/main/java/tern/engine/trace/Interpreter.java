@@ -51,12 +51,12 @@ public final class Interpreter<S, N, M, E> {
     this.cache = cache;
   }
 
-  /// Creates an interpreter that calls a [guarded][Guard] protocol for every move.
+  /// Creates an interpreter that calls a guarded protocol for every move.
   public static <S, N, M, E> Interpreter<S, N, M, E> of(NodeSystem<S, N, M, E> system) {
     return new Interpreter<>(system, null);
   }
 
-  /// Creates an interpreter that keeps the moves of a [guarded][Guard] protocol in `cache`.
+  /// Creates an interpreter that keeps the moves of a guarded protocol in `cache`.
   public static <S, N, M, E> Interpreter<S, N, M, E> caching(
       NodeSystem<S, N, M, E> system, Map<Object, List<Move<N, M, E>>> cache) {
     return new Interpreter<>(system, cache);

@@ -19,6 +19,15 @@
 /// In a search, the report's table of memory sums the partitions, while the heap is the driver's.
 /// In a campaign, `--time` does not count the start of Spark, and `--until first` stops at the end
 /// of a round. The share of states and steps reached is not counted, and is null in the JSON.
+///
+/// `spark.default.parallelism` sets the number of partitions, which cannot change once the work
+/// directory exists. A partition holds at most 805 million states, and must fit into its executor's
+/// heap. Every process also holds each distinct node value and channel content, so a protocol gains
+/// room only if it has far fewer of these than states.
+///
+/// Each task of a campaign has its own random seed and a sample of the corpus, and Spark repeats
+/// those of a lost executor. `--random-seed` repeats a run that has the same `--events`,
+/// `--threads` and corpus.
 @Internal
 @NullMarked
 package tern.checker.spark;

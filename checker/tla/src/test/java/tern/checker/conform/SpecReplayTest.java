@@ -270,7 +270,7 @@ final class SpecReplayTest {
     var refusal =
         assertThrows(UserError.class, () -> spec.behaviour("Write").replayOn(new Gate(2)));
     assertTrue(
-        refusal.getMessage().contains("SameGraph.of(protocol, module).replay"),
+        String.valueOf(refusal.getMessage()).contains("SameGraph.of(protocol, module).replay"),
         refusal.getMessage());
     assertEquals(
         trace

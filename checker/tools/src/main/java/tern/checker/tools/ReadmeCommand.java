@@ -17,7 +17,7 @@ import tern.checker.tools.docs.Documents;
     name = "readme",
     description = {
       "Checks or regenerates the generated tables of the manual.",
-      "The tables are in README.md, docs/ and spec/. The command explores every"
+      "The tables are in docs/ and spec/. The command explores every"
           + " model that TLC can check, which takes several minutes.",
       "Exit code: 0 all tables are up to date or were rewritten; 1 some are stale; 2 bad "
           + "input.",

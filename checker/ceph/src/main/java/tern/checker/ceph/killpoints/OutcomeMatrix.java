@@ -9,6 +9,15 @@ import java.util.Set;
 /// the crash.
 ///
 /// Kill points are numbered as in Ceph's options `mds_kill_export_at` and `mds_kill_import_at`.
+///
+/// A cell shows who owns the subtree once all ranks are active again and no message is in flight:
+///
+/// | cell | meaning |
+/// |---|---|
+/// | `A`, `B` | the exporter; the importer |
+/// | `A/B` | either rank, depending on which journal entries became durable |
+/// | `-` | No trace reaches both points. `spec/killpoints.json` records these pairs. |
+/// | `!` | A property is violated, or the wrong rank owns the subtree. Under `seed`, these cells violate `SessionsAccountedInv`, as the finding `marked-sessions` does. |
 final class OutcomeMatrix {
   /// The exporter's kill point just after it submits the journal entry EExport. After a crash here,
   /// the entry may or may not be durable.

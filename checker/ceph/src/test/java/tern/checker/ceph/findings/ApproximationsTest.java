@@ -33,7 +33,7 @@ import tern.kernel.cluster.Model;
 import tern.tla.trace.TraceReplay;
 
 /// Tests that the events that approximate a laggy period, a changed path or a split distort no
-/// result; see `docs/reference/differences.md`.
+/// result; see `spec/differences.md`.
 final class ApproximationsTest {
   private static Model model(String name, Protocol protocol) {
     return ModelFile.find(SmallModel.SPEC.resolve("models"), name).model(protocol);

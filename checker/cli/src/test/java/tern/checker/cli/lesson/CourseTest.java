@@ -166,12 +166,15 @@ final class CourseTest {
 
   private Path fileOfTheManual(String name) throws IOException {
     return file(
-        name, manual("teaching.md").split("`" + name + "`:\n\n```\\w+\n", 2)[1].split("```", 2)[0]);
+        name,
+        manual("reference/lessons.md")
+            .split("`" + name + "`:\n\n```\\w+\n", 2)[1]
+            .split("```", 2)[0]);
   }
 
   @Test
   void theManualsExampleGivesTheManualsOutput() throws IOException {
-    var source = fileOfTheManual("Payment.java").toString();
+    var source = Path.of("../examples/Payment.java").toString();
     var classes = directory.resolve("classes").toString();
     var libraries = System.getProperty("java.class.path");
     assertEquals(

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /// The ways in which Ceph can depart from the kernel without the run being lost.
-/// `docs/reference/differences.md` explains each.
+/// `spec/differences.md` explains each.
 public enum DepartureKind {
   STEP_ORDER("Ceph handles a message before a continuation that the kernel must run first"),
   MESSAGE_ORDER("a message overtakes one that the kernel sent earlier"),

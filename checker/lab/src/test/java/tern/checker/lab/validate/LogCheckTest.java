@@ -183,8 +183,7 @@ final class LogCheckTest extends LogCheckCase {
 
   @Test
   void theManualExplainsEveryDeparture() throws IOException {
-    var page =
-        Files.readString(Installation.spec().resolveSibling("docs/reference/differences.md"));
+    var page = Files.readString(Installation.spec().resolveSibling("spec/differences.md"));
     for (var departure : DepartureKind.values()) {
       assertTrue(page.contains("| `" + departure + "` |"), departure.toString());
     }

@@ -17,8 +17,6 @@ import tools.jackson.core.JacksonException;
 
 /// Lists the manual's files that have generated sections, and generates the text of those sections.
 public final class Documents {
-  private static final int FINDINGS_IN_MANUAL = 10;
-
   private Documents() {}
 
   /// Returns every file that has generated parts, with the expected text of those parts.
@@ -27,17 +25,12 @@ public final class Documents {
     var findings = Findings.of(spec);
     var edges = coverage.edges(SEED);
     var contents = new TreeMap<String, Map<String, String>>();
-    contents.put("README.md", Map.of("migration", MigrationDiagram.mermaid()));
-    contents.put(
-        "docs/findings.md",
-        Map.of(
-            "evidence", FindingsParts.evidence(findings),
-            "findings", FindingsParts.table(findings, FINDINGS_IN_MANUAL)));
-    contents.put(
-        "spec/findings.md", Map.of("findings", FindingsParts.table(findings, Integer.MAX_VALUE)));
+    contents.put("docs/protocol.md", Map.of("migration", MigrationDiagram.mermaid()));
+    contents.put("docs/findings.md", Map.of("evidence", FindingsParts.evidence(findings)));
+    contents.put("spec/findings.md", Map.of("findings", FindingsParts.table(findings)));
     contents.put("checker/tools/bench.md", Map.of("bench", bench(home)));
     contents.put(
-        "docs/reference/model.md",
+        "spec/phases.md",
         Map.of(
             "export-diagram", StateDiagram.of(Role.EXPORTER, edges),
             "import-diagram", StateDiagram.of(Role.IMPORTER, edges),

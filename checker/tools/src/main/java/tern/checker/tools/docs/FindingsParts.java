@@ -41,13 +41,12 @@ final class FindingsParts {
   }
 
   /// Returns a table with one row for each finding, in the order of `tern findings`, and then one
-  /// for each bug that the model lacks. The table ends after `maxRows` rows.
-  static String table(Findings findings, int maxRows) {
+  /// for each bug that the model lacks.
+  static String table(Findings findings) {
     var table =
         new MarkdownTable("finding", "evidence", "symptom", "crash line", "likelihood", "repair");
     Stream.concat(
             findings.all().stream().sorted(FindingsList.ORDER), findings.unmodelled().stream())
-        .limit(maxRows)
         .forEach(it -> table.addRow(row(it)));
     return table.toString();
   }

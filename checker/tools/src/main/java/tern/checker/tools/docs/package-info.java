@@ -1,4 +1,4 @@
-/// Generates the README's diagram, the tables of the manual in `docs`, and the table in
+/// Generates the diagrams and tables of the manual in `docs`, and the table in
 /// `spec/coverage/COVERAGE.md`. The inputs are the sources of the spec and the kernel, the expected
 /// results in `manifest.json`, the list of defects found, and an exploration of the models. `tern
 /// readme` runs the generators.

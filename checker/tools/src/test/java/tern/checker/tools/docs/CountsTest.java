@@ -32,14 +32,17 @@ final class CountsTest {
   private static List<String> phrases() {
     long large = models(Size.LARGE).count();
     long sideEffects = findings(it -> it.protocol() == Manifest.Protocol.SOUND);
+    var needs = Findings.of(HOME.resolve("spec")).needs();
+    long superseded = needs.stream().filter(it -> !it.supersededBy().isEmpty()).count();
     int properties = Invariants.mustHold().size();
     int invariants = Invariants.mustHold().count(it -> it.kind() == Property.Kind.INV);
     return List.of(
         "%d findings".formatted(FINDINGS.size()),
-        "%d in Tern's model of Ceph, and %d side effects of Tern's own repairs"
-            .formatted(FINDINGS.size() - sideEffects, sideEffects),
-        "%d properties above, %d are invariants, and %d are rules for single steps"
+        "Tern found [%d bugs]".formatted(FINDINGS.size() - sideEffects),
+        "%d properties that must hold, %d are invariants, and %d are rules for single steps"
             .formatted(properties, invariants, properties - invariants),
+        "%d repairs, `tern findings` confirms".formatted(needs.size() - superseded),
+        "Another %d are small fixes".formatted(superseded),
         "%d repairs".formatted(Repair.values().length),
         "%d invariants".formatted(invariants),
         "%d models".formatted(MANIFEST.models().size()),
@@ -48,8 +51,8 @@ final class CountsTest {
             "%d models of up to %,d states", MANIFEST.models().size() - large, states(Size.ALL)),
         "%d models, of up to %d million states,".formatted(large, states(Size.LARGE) / 1_000_000),
         "%d findings come from large models".formatted(findings(CountsTest::isInALargeModel)),
-        "on unmodified servers: %d on Ceph 14, %d on Ceph 16, %d on Ceph 18 and %d on Ceph 20"
-            .formatted(Stream.of(Release.values()).map(CountsTest::reproduced).toArray()),
+        "%d of them on unmodified Ceph 18, and %d on Ceph 20"
+            .formatted(reproduced(Release.REEF), reproduced(Release.TENTACLE)),
         "%d findings have a chosen trace".formatted(findings(it -> !it.shortest())),
         "%d need improbable timing"
             .formatted(findings(it -> it.production().likelihood() == Likelihood.IMPROBABLE)));

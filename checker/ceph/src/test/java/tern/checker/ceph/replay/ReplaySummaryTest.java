@@ -6,14 +6,14 @@ import org.junit.jupiter.api.Test;
 import tern.checker.ceph.codec.SmallModel;
 import tern.tla.support.TextFiles;
 
-/// Checks the README's sample of the replay's output, which no command prints.
-final class ReadmeSummaryTest {
+/// Checks the manual's sample of the replay's output, which no command prints.
+final class ReplaySummaryTest {
   @Test
-  void theReadmeHasTheSummaryOfTheStoredPaths() {
+  void theManualHasTheSummaryOfTheStoredPaths() {
     var corpus = PathFile.corpus();
     long steps = corpus.stream().mapToLong(it -> it.steps().size()).sum();
     var summary = Replay.summary(corpus.size(), steps, Replay.ACTIONS.size());
-    var readme = TextFiles.read(SmallModel.SPEC.resolveSibling("README.md"));
-    assertTrue(readme.contains(summary), "The README must say: " + summary);
+    var page = TextFiles.read(SmallModel.SPEC.resolveSibling("docs/conformance.md"));
+    assertTrue(page.contains(summary), "docs/conformance.md must say: " + summary);
   }
 }
