@@ -99,7 +99,7 @@ class FuzzMistakesTest {
     result
         .violations()
         .forEach((name, it) -> {
-          var verdict = name.equals("Small") ? "Small does not hold" : name + ",";
+          var verdict = name.contains("throws ") ? name + "," : name + " does not hold";
           assertTrue(
               it.toString().contains("✗ %s after %d steps".formatted(verdict, it.steps().size())),
               it.toString());

@@ -182,8 +182,9 @@ class StaleRefusalsTest {
     var classified = new HashSet<>(READS_OF_THE_NETWORK.keySet());
     classified.addAll(OTHER_READS.keySet());
     var methods =
-        Stream.of(World.class.getDeclaredMethods())
-            .filter(it -> Modifier.isPublic(it.getModifiers()));
+        Stream.of(ActorWorld.class.getDeclaredMethods())
+            .filter(it -> Modifier.isPublic(it.getModifiers()))
+            .filter(it -> isInherited(it));
     assertEquals(methods.map(StaleRefusalsTest::signature).collect(toSet()), classified);
     READS_OF_THE_NETWORK.forEach((name, read) ->
         assertTrue(
@@ -282,5 +283,12 @@ class StaleRefusalsTest {
         };
     var refusal = refusal(Check.of(system).symmetry());
     assertTrue(refusal.contains("their steps differ"), refusal);
+  }
+
+  /// Whether a method is one of [World] or of `Object`, so that a property can call it.
+  private static boolean isInherited(Method method) {
+    return Stream.of(World.class, Object.class)
+        .flatMap(type -> Stream.of(type.getMethods()))
+        .anyMatch(it -> signature(it).equals(signature(method)));
   }
 }

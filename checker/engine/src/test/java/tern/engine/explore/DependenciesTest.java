@@ -13,7 +13,7 @@ class DependenciesTest {
     var engine =
         new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("tern.checker.engine", "tern.harness");
+            .importPackages("tern.checker.engine", "tern.engine", "tern.harness");
     noClasses()
         .should()
         .dependOnClassesThat()
@@ -22,6 +22,7 @@ class DependenciesTest {
         .dependOnClassesThat()
         .resideOutsideOfPackages(
             "tern.checker.engine..",
+            "tern.engine..",
             "tern.harness..",
             "java..",
             "jdk..",

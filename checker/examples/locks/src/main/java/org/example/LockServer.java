@@ -1,15 +1,7 @@
 package org.example;
 
 import java.util.Set;
-import tern.checker.ceph.findings.Release;
 import tern.harness.*;
-import tern.harness.Actor;
-import tern.harness.ActorGroup;
-import tern.harness.ActorSystem;
-import tern.harness.Actors;
-import tern.harness.Address;
-import tern.harness.Fairness;
-import tern.kernel.pinning.Grant;
 
 /// A server grants a lock to one client at a time, and takes it back when the lease expires.
 public record LockServer(int clients, int expiries) implements ActorSystem<LockServer.Message> {
@@ -79,6 +71,7 @@ public record LockServer(int clients, int expiries) implements ActorSystem<LockS
     ActorGroup<Phase> all = system.add("client", clients, new Client()); // client1, client2, ...
     system.unordered().budget("expiries", expiries);
 
+    // Once its lease has expired, a client still believes that it holds the lock.
     system.always("Exclusive", world -> world.count(all, Phase.HOLDING) <= 1);
     system.sometimes("Granted", world -> !world.state(server).owner().isEmpty());
     system.leadsTo("Served", all,

@@ -1,10 +1,8 @@
 package org.example;
 
 import net.jqwik.api.*;
-import net.jqwik.api.ForAll;
 import net.jqwik.api.constraints.IntRange;
 import tern.harness.Fuzz;
-import tern.harness.Property;
 import tern.jqwik.Seeds;
 
 class LockServerProperties {

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import tern.checker.conform.SameGraph;
 import tern.harness.*;
-import tern.harness.Check;
 
 class LockServerTest {
   @Test

@@ -96,8 +96,8 @@ final class SpecReplayTest {
 
   /// The spec's protocol. A planted difference shows only after three writes.
   record Gate(int Max, boolean Thaws, Planted planted) implements StateMachine<State, Event> {
-    Gate(int max) {
-      this(max, true, Planted.NONE);
+    Gate(int writes) {
+      this(writes, true, Planted.NONE);
     }
 
     private boolean has(Planted difference, State state) {
