@@ -37,6 +37,11 @@ public interface SimulatedNode extends Executor {
   /// Whether the node is running, as opposed to crashed.
   boolean isUp();
 
+  /// Runs a task at the end of the current step, after the tasks that were given before it. To let
+  /// other steps come first, [#schedule] it without a delay. A node that is down ignores the task.
+  @Override
+  void execute(Runnable task);
+
   /// Sets a timer. A node's timers fire in the order of their times, and never early. They may fire
   /// arbitrarily late, except in the calm phase. A node that is down ignores the call.
   ///
@@ -79,9 +84,7 @@ public interface SimulatedNode extends Executor {
   ///   warns. Later walks leave out `StayBusy`, and keep each node's tasks in order. If a step
   ///   still blocks, they also leave out `Busy`. A call that has once waited while no task was
   ///   delayed, as for a real thread, gets 2.5 seconds.
-  /// - A shorter timeout expires. But a search reports no violation that it can avoid by running
-  ///   the delayed tasks during a timed wait, if that also shortens the wait. To find out, it
-  ///   repeats the walk a few times for each such wait. It then abandons the walk, and limits the
+  /// - A shorter timeout expires. If the walk then fails, a search abandons it, and limits the
   ///   delays as above. A wait that is shorter than one sample, about 10 ms, can go unnoticed.
   ///   [Fuzz#replay] reports the violation.
   /// - If no delay has caused such a wait, Tern prints a warning after five seconds, but only

@@ -28,6 +28,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.jspecify.annotations.Nullable;
 import scala.jdk.javaapi.CollectionConverters;
 import tern.checker.engine.Step;
@@ -240,6 +241,7 @@ class ContainerProperties {
   }
 
   @Property(tries = 25)
+  @Tag("exhaustive")
   void theVerdictIsThatOfASearchWithAllValuesApart(@ForAll long seed, @ForAll boolean readsOrder) {
     for (var kind : KINDS) {
       var machine = new Generated(kind, seed, readsOrder);

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -136,6 +137,7 @@ class FuzzInitialStatesTest {
 
   /// Checking all initial states would take twenty seconds, and half of the limit suffices for 250.
   @Test
+  @Tag("exhaustive")
   void aCostlyInvariantLeavesTimeForWalks() {
     var result =
         fuzz.always(

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,6 +96,7 @@ class OptionalWorkTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("exhaustive")
   void aPageLeavesTheFailureOfACheck(Failure failure) {
     var check = Check.of(new Counter(inOptionalWork(failure))).always("Small", n -> n < 3);
     var message =

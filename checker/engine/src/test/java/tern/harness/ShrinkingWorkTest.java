@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that the work of shrinking fits the trace.
@@ -44,6 +45,7 @@ class ShrinkingWorkTest {
 
   /// Without a limit, each of thousands of cuts and mutations would replay the whole trace.
   @Test
+  @Tag("exhaustive")
   void theWorkOnALongTraceIsLimited() {
     int steps = stepsToShrinkRing(/* hasChoice= */ true);
     assertTrue(steps < 1_000 * HOPS, steps + " steps");

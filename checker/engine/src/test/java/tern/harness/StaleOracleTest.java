@@ -31,6 +31,7 @@ class StaleOracleTest {
   private final Map<String, Integer> counts = new TreeMap<>();
 
   @Test
+  @Tag("exhaustive")
   void aFewSystemsBehaveAsWithoutTheReduction() {
     compareSystems(/* seed= */ 1, /* systems= */ 20);
     for (var feature : List.of("BAG", "FIFO", "SET", "symmetric", "refuted", "smaller")) {

@@ -338,6 +338,7 @@ final class TimedWaitsTest {
   /// One node waits briefly for its task, and ignores the outcome. Another has a race.
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("exhaustive")
   void aHarmlessWaitNeverHidesARaceInAPass(boolean onMonitor) {
     Consumer<Server> start =
         it -> {

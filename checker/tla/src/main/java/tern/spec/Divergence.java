@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import tern.engine.shrink.ShrinkingFailure;
+import tern.engine.report.ShrinkingFailure;
 import tern.engine.text.Text;
 
 /// The failure of a test: a behaviour at whose end the code differs from the spec.

@@ -17,6 +17,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.PropertyDefaults;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import tern.kernel.Dir;
 import tern.kernel.Event;
 import tern.kernel.Rank;
@@ -33,6 +34,7 @@ final class ManyRanksProperties {
   private static final int MAX_RANKS = 20;
 
   @Property(tries = 100, seed = "2")
+  @Tag("exhaustive")
   void anExportBetweenAnyTwoRanksEnds(@ForAll long seed) {
     var random = new Random(seed);
     int ranks = random.nextInt(3, MAX_RANKS + 1);

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,6 +131,7 @@ final class NotDecidedTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aPropertyOfAModelThatOnlyTlcChecksIsNotDecided() throws IOException {
     writeModel(
         "Still",
@@ -148,6 +150,7 @@ final class NotDecidedTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void anInvariantThatCannotBeEvaluatedLeavesATraceNotDecided() throws IOException {
     writeModel("Faulty", "Spec", "INVARIANT FaultyInv", "FaultyInv == mds[0].phase = 1");
     Files.writeString(

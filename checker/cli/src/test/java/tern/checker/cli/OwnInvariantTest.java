@@ -86,6 +86,7 @@ final class OwnInvariantTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void exploreDecidesTheInvariantsAndNamesTheUncheckedProperty() {
     var outcome = tern(1, "explore " + MODEL);
     assertContains(

@@ -60,6 +60,7 @@ class RunCommandTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void aRunIsATraceOfItsModel(@TempDir Path home) {
     var trace = home.resolve("run.ndjson");
     says(

@@ -1,6 +1,6 @@
 /// Chooses random walks, and keeps a corpus of novel states. A schedule is a list of step names.
 ///
-/// Each class uses only those below it:
+/// Each row uses only those below it:
 ///
 /// | class | job |
 /// |---|---|

@@ -1,5 +1,5 @@
-/// Inspects a user's values by reflection, to hash, order and compare them, and to notice a change
-/// in place. [Container] is the table of the collections that Tern can read.
+/// Reads a user's values by reflection, to hash and compare them. [Container] is the table of the
+/// collections that Tern can read.
 @NullMarked
 package tern.engine.reflect;
 

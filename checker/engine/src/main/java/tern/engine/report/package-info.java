@@ -1,5 +1,5 @@
-/// Writes values, diagrams and the failure of a test as text. The formats of trace files belong to
-/// the commands; see `TraceFormat` in the module `ceph`.
+/// Writes values, diagrams and the failure of a test as text. Trace files are written by
+/// `tern.tla.trace`.
 @NullMarked
 package tern.engine.report;
 

@@ -44,7 +44,9 @@ public final class Questions {
               it.name(),
               Question.Kind.INVARIANT,
               new Question.AtEnd<>(it.test(), DeadEnds::isIdle));
-      default -> Question.ofState(it.name(), Question.Kind.REACH, it.test());
+      case SOMETIMES -> Question.ofState(it.name(), Question.Kind.REACH, it.test());
+      case LEADS_TO, INEVITABLY, EVENTUALLY, EVENTUALLY_ALWAYS ->
+          throw new IllegalArgumentException(it.name() + " is a liveness property");
     };
   }
 }

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.engine.report.Diagram;
 import tern.engine.report.FailureReport;
-import tern.engine.shrink.ShrinkingFailure;
+import tern.engine.report.ShrinkingFailure;
 import tern.engine.text.OneLine;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;

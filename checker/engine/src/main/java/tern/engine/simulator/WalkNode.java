@@ -220,8 +220,6 @@ final class WalkNode implements SimulatedNode {
     return up;
   }
 
-  /// Runs a task at the end of the current step, after the tasks that were given before it. To let
-  /// other steps come first, [#schedule] it without a delay. A node that is down ignores the task.
   @Override
   public void execute(Runnable task) {
     simulator.checkThread();

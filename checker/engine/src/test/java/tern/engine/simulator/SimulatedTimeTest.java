@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.harness.Fuzz;
 import tern.harness.Schedule;
@@ -118,6 +119,7 @@ final class SimulatedTimeTest {
   }
 
   @Test
+  @Tag("exhaustive")
   void theAdviceOnMissedRunsGivesMoreCalmPhases() {
     var before = new AtomicInteger();
     var advice = warnings(sim -> {}, before);

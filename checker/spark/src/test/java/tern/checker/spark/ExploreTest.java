@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -147,6 +148,25 @@ final class ExploreTest {
         throw new NoClassDefFoundError("org/example/Missing");
       }
       return count < 5 ? List.of(new Step<>("Count", count + 1)) : List.of();
+    }
+  }
+
+  /// Reaches one set in two orders.
+  public record Orders() implements StateMachine<Set<Integer>, String> {
+    @Override
+    public Set<Integer> initial() {
+      return new LinkedHashSet<>();
+    }
+
+    @Override
+    public List<Step<Set<Integer>, String>> steps(Set<Integer> items) {
+      var steps = new ArrayList<Step<Set<Integer>, String>>();
+      for (int item = 0; item < 2; item++) {
+        var more = new LinkedHashSet<>(items);
+        more.add(item);
+        steps.add(new Step<>("Add" + item, more));
+      }
+      return steps;
     }
   }
 
@@ -297,6 +317,11 @@ final class ExploreTest {
   @Test
   void refusesAClassWhoseStatesCannotBeEncoded() {
     assertRefused(onSpark(HERE + "Hides"), "it holds a " + HERE + "Opaque");
+  }
+
+  @Test
+  void refusesEqualStatesThatDiffer() {
+    assertRefused(onSpark(HERE + "Orders"), "order");
   }
 
   @Test

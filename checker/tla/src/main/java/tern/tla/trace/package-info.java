@@ -3,7 +3,7 @@
 /// result from replaying it.
 ///
 /// ```text
-/// file ──TraceReader──▶ Trace ──Replay──▶ Behaviour ──NdjsonTrace, ItfTrace──▶ text
+/// file ──TraceReader──▶ Trace ──TraceReplay──▶ ValuePath ──NdjsonTrace, ItfTrace──▶ text
 /// ```
 @NullMarked
 package tern.tla.trace;

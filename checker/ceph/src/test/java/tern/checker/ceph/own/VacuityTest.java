@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.binding.Installation;
@@ -49,6 +50,7 @@ final class VacuityTest {
       """;
 
   @Test
+  @Tag("exhaustive")
   void theOutermostConditionsThatNeverAriseAreFoundInTheUsersModules(@TempDir Path directory)
       throws IOException {
     Files.writeString(directory.resolve("Helpers.tla"), HELPERS);

@@ -1,4 +1,4 @@
-package tern.engine.shrink;
+package tern.engine.report;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
