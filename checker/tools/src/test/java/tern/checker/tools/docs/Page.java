@@ -43,7 +43,7 @@ record Page(Path file, String text) {
     }
   }
 
-  /// Reads the README, every page under `docs`, and the coverage of Ceph's migrator.
+  /// Reads the README, every page under `docs`, and the pages beside the code.
   static List<Page> all() {
     try (var docs = Files.walk(AllModels.HOME.resolve("docs"))) {
       var pages =
@@ -55,6 +55,7 @@ record Page(Path file, String text) {
               "kernel/README.md",
               "kernel/CHANGING.md",
               "checker/README.md",
+              "checker/engine/README.md",
               "checker/examples/README.md",
               "checker/lab/README.md",
               "checker/page/README.md",
