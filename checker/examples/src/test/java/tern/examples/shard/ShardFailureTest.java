@@ -44,7 +44,6 @@ final class ShardFailureTest {
         Replay of Shard.tla on Leaky[attempts=1, checksAttempt=true]:
            1  Freeze
         Then only the class allows Write.
-          The spec does not allow this action in this state.
         Again: .replay(1000, 7L)
         """;
     assertEquals(expected.lines().toList(), message.lines().limit(6).toList());

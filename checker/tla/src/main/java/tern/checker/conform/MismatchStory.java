@@ -177,7 +177,6 @@ public final class MismatchStory {
     } else {
       lines.add("Then only the " + name(side) + " allows " + action + ".");
       if (nearest == null) {
-        lines.add("  The " + name(side.other()) + " does not allow this action in this state.");
         return;
       }
       lines.add(

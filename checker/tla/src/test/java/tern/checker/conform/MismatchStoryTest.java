@@ -58,7 +58,6 @@ class MismatchStoryTest {
         Then only the spec allows AuthPin(1, "/a").
           The closest step that the kernel allows is AuthPin(0, "/a"), which gives the same state.
         Then only the spec allows ExportDir(0, "/a").
-          The kernel does not allow this action in this state.
         """);
   }
 

@@ -194,7 +194,6 @@ final class SpecComparisonTest {
            2  Inc
            3  Inc
         Then only the class allows Inc.
-          The spec does not allow this action in this state.
         Low is violated in the spec.
         From the initial state x = 0:
            1  Inc
@@ -270,7 +269,6 @@ final class SpecComparisonTest {
         From the initial state x = 2:
            1  Inc
         Then only the class allows Inc.
-          The spec does not allow this action in this state.
         """,
         failure(new Count(new Inc(), List.of(0, 2, 7), 4, List.of()), module));
   }
