@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSet;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -120,5 +121,32 @@ class EqualStatesTest {
         Check.of(arrivals(17))
             .always("Early", it -> it.order().size() < 17 || it.order().getLast() != 1);
     assertThrows(UnboundedException.class, check.maxStates(200_000).threads(1)::run);
+  }
+
+  @SuppressWarnings("ArrayRecordComponent")
+  record Digits(int[] digits) {
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Digits it && Arrays.equals(digits, it.digits);
+    }
+
+    @Override
+    public int hashCode() {
+      return Arrays.hashCode(digits);
+    }
+
+    Step<Digits, Object> raise(int place) {
+      var next = digits.clone();
+      next[place] = (next[place] + 1) % 3;
+      return new Step<>("Raise" + place, new Digits(next));
+    }
+  }
+
+  @Test
+  void arraysWithEqualElementsDoNotDiffer() {
+    var machine = new Machine<>(new Digits(new int[2]), it -> List.of(it.raise(0), it.raise(1)));
+    var result = Check.of(machine).always("Low", it -> it.digits[0] < 3).requireHolds();
+    assertEquals(9, result.states());
+    assertFalse(result.toString().contains(SAMPLE), result.toString());
   }
 }

@@ -43,10 +43,14 @@ public record Structure(
     var it = ValueType.ofClass(type);
     var container = it.container();
     boolean keepsParts = Immutability.keepsParts(type);
+    // As a part, an array would be compared by identity, whereas the class may compare its
+    // elements.
+    boolean hasArray = it.fields().stream().anyMatch(field -> field.getType().isArray());
     boolean isWhole =
         container != null
             ? container.isTrusted()
-            : it.comparesFields() || (keepsParts && InstanceFields.areAllFinalContent(type));
+            : it.comparesFields()
+                || (keepsParts && !hasArray && InstanceFields.areAllFinalContent(type));
     var kind = Immutability.isConstantType(type) ? Kind.SIMPLE : isWhole ? Kind.PARTS : Kind.OTHER;
     boolean hasOwnEquals =
         container != null ? container.equality() == Equality.OWN : !it.comparesFields();

@@ -68,6 +68,10 @@ public final class UserCodeErrors {
       return "the required class %s is not on the class path"
           .formatted(String.valueOf(cause.getMessage()).replace('/', '.'));
     }
+    if (cause instanceof IncompatibleClassChangeError) {
+      return "it was compiled against another version of Tern or of a library (%s); compile it again"
+          .formatted(cause.getMessage());
+    }
     var message = cause.getMessage();
     var type = cause.getClass().getSimpleName();
     if (message == null) {
