@@ -89,8 +89,9 @@ final class PageAgreementTest {
       var expected = explored.distance(property);
       var where = property + " in " + explored.maze();
       int index = names.indexOf(property);
-      assertEquals(
-          expected, page.distance(it -> !it.get("properties").get(index).asBoolean()), where);
+      // After a step that throws, no property has a value.
+      Predicate<JsonNode> fails = it -> !it.get("properties").path(index).asBoolean(true);
+      assertEquals(expected, page.distance(fails), where);
       var served =
           new ServedGraph<>(explored.maze()).search(List.of(), property + " fails", Limits.NONE);
       assertEquals(expected, Optional.of(served.way().size()).filter(_ -> served.found()), where);
@@ -98,7 +99,8 @@ final class PageAgreementTest {
     }
     Predicate<JsonNode> throwing =
         it -> it.get("violated").toString().contains("The protocol throws ");
-    assertEquals(explored.distance("throws"), page.distance(throwing));
+    // The page also counts the step that throws.
+    assertEquals(explored.distance("throws").map(it -> it + 1), page.distance(throwing));
     assertEquals(
         explored.violation("Leaves").isPresent(),
         claims.get(names.indexOf("Leaves")).has("counterexample"));
