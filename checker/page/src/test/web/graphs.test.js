@@ -92,7 +92,8 @@ test('the search for any violation finds a liveness violation', () => visit(brow
   await says(page, '.find .verdict', 'Answered can be put off forever, as this run shows.');
   await says(page, 'main', '∞');
   await click(page, key('here'));
-  await says(page, '.find .verdict', 'Not checked: Answered.');
+  await says(page, '.find .verdict', 'No invariant is violated from here');
+  await says(page, 'main', 'Answered can be put off forever.');
 }));
 
 test('the search for any violation says when liveness is undecided', () => visit(browser, retrying({}), async page => {
