@@ -57,7 +57,9 @@ record RouteShrinker<S, E>(ComparedGraph<S, E> graph, List<Integer> starts) {
       if (node.failure() == null) {
         node.edges().stream()
             .filter(it -> replaces ? isSameAction(it, step) : it.step().action().equals(call))
-            .min(Comparator.comparingInt(it -> Diff.between(parameters(it), parameters(step)).size()))
+            .min(
+                Comparator.comparingInt(
+                    it -> Diff.between(parameters(it), parameters(step)).size()))
             .ifPresent(route.edges()::add);
       }
     }

@@ -29,8 +29,8 @@ import tern.checker.cli.command.ExitCodes;
 import tern.testing.Sharded;
 import tern.tla.support.TextFiles;
 
-/// Checks the commands, outputs and source code that the manual shows. The README of this
-/// module describes how a page marks them.
+/// Checks the commands, outputs and source code that the manual shows. The README of this module
+/// describes how a page marks them.
 ///
 /// With `-Drewrite=true`, the actual output of each sample is written back to its page.
 final class SamplesTest {
