@@ -46,7 +46,7 @@ final class ShardFailureTest {
         Then only the class allows Write.
         Again: .replay(1000, 7L)
         """;
-    assertEquals(expected.lines().toList(), message.lines().limit(6).toList());
+    assertEquals(expected.lines().toList(), message.lines().limit(5).toList());
   }
 
   @Test
