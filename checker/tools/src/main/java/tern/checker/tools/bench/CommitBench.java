@@ -139,8 +139,8 @@ final class CommitBench {
   /// @param home the directory of Tern's clone
   List<Figure> fuzz(Path home, TlcJar tlc) {
     var commit = new TwoPhaseCommit(FUZZED_MANAGERS);
-    var guided = measureFuzzer(commit, Strategy.GUIDED);
-    var uniform = measureFuzzer(commit, Strategy.UNIFORM);
+    var guided = measureFuzzer(commit, Strategy.GUIDED, WARM_UP_EVENTS, EVENTS);
+    var uniform = measureFuzzer(commit, Strategy.UNIFORM, WARM_UP_EVENTS, EVENTS);
     var figures = new ArrayList<>(List.of(guided, uniform, measureStepsAlone(commit)));
     var module = home.resolve("checker/examples/src/main/tla/TwoPhaseCommit.tla");
     if (!Files.isRegularFile(module)) {
@@ -158,7 +158,8 @@ final class CommitBench {
     var start = simulator.simulate(WARM_UP_EVENTS / WALK_STEPS, WALK_STEPS);
     var whole = simulator.simulate((WARM_UP_EVENTS + EVENTS) / WALK_STEPS, WALK_STEPS);
     boolean allCommit = whole.output().contains("all commit");
-    figures.add(reportWalks("TLC -simulate", allCommit, whole.processor() - start.processor()));
+    double seconds = whole.processor() - start.processor();
+    figures.add(reportWalks("TLC -simulate", allCommit, EVENTS, seconds));
     print.accept(
         Text.format(
             "With %d managers, guided fuzzing runs at %.2f times the rate of TLC's simulator.",
@@ -166,11 +167,13 @@ final class CommitBench {
     return figures;
   }
 
-  private Figure measureFuzzer(TwoPhaseCommit commit, Strategy strategy) {
+  /// Measures a run, and says whether it reaches a commit. Uniform walks seldom do.
+  Figure measureFuzzer(TwoPhaseCommit commit, Strategy strategy, int warmUp, int events) {
     var fuzz = Fuzz.of(commit).steps(WALK_STEPS).strategy(strategy);
-    var _ = fuzz.seed(2).events(WARM_UP_EVENTS).run();
-    var timed = Timed.of(() -> fuzz.seed(1).events(EVENTS).run().requireHolds());
-    return reportWalks(strategy.toString(), timed.result.unreached().isEmpty(), timed.seconds);
+    var _ = fuzz.seed(2).events(warmUp).run();
+    var timed = Timed.of(() -> fuzz.seed(1).events(events).run());
+    boolean allCommit = timed.result.unreached().isEmpty();
+    return reportWalks(strategy.toString(), allCommit, timed.result.events(), timed.seconds);
   }
 
   /// Measures the example's own `steps` on the states of guided walks. The fuzzer has to call it in
@@ -184,9 +187,9 @@ final class CommitBench {
     return report(new Figure("two-phase commit, its steps() alone", states.size(), timed.seconds));
   }
 
-  private Figure reportWalks(String label, boolean allCommit, double seconds) {
+  private Figure reportWalks(String label, boolean allCommit, long events, double seconds) {
     var what = "two-phase commit, %s: %s".formatted(label, allCommit ? "all commit" : "no commit");
-    return report(new Figure(what, EVENTS, seconds));
+    return report(new Figure(what, events, seconds));
   }
 
   private <T> T report(T figure) {

@@ -88,7 +88,7 @@ public final class FuzzBench {
     bench.measureWalks("recovers-large", List.of(), 2_000_000);
     bench.measureWalks(
         "bystander-recovers", List.of("MaxExports=3", "MaxFailures=3", "MaxStandbys=3"), 200_000);
-    bench.figures.addAll(new CommitBench(print).fuzz(spec, tlc));
+    bench.figures.addAll(new CommitBench(print).fuzz(spec.resolve("..").normalize(), tlc));
     return JsonMapper.shared()
         .writeValueAsString(new TreeMap<>(Map.of("machine", machine, "figures", bench.figures)));
   }
