@@ -69,9 +69,6 @@
     <tests.quiet>true</tests.quiet>
     <!-- Whether the test classes of a module run concurrently. -->
     <tests.classes>same_thread</tests.classes>
-    <!-- `-Djava21=JDK/bin/java` runs the tests of the modules for Java 21 on that JVM, as .ci/run does. -->
-    <java21/>
-    <tests.jvm/>
   </properties>
 
   <dependencyManagement>
@@ -211,19 +208,6 @@
             <archive><manifestEntries><Automatic-Module-Name>tern.${project.artifactId}</Automatic-Module-Name></manifestEntries></archive>
           </configuration>
         </plugin>
-        <!-- Finds an installed JDK for the compiler and the tests. The execution's id is what the error shows.
-             It is not marked thread-safe, but the root module discovers the JDKs before the others start; .mvn/maven.config hides that warning. -->
-        <plugin>
-          <artifactId>maven-toolchains-plugin</artifactId>
-          <version>3.2.0</version>
-          <executions>
-            <execution>
-              <id>requires-jdk-25</id>
-              <goals><goal>select-jdk-toolchain</goal></goals>
-              <configuration><version>[25,)</version></configuration>
-            </execution>
-          </executions>
-        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -236,7 +220,11 @@
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireMavenVersion><version>[3.8.7,)</version></requireMavenVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                  <message>Tern needs JDK 25 or later, but Maven runs on ${java.version}: set JAVA_HOME to a newer JDK.</message>
+                </requireJavaVersion>
                 <dependencyConvergence/>
                 <bannedDependencies>
                   <excludes><exclude>net.jqwik:*:[1.9.4,)</exclude></excludes>
@@ -253,26 +241,10 @@
         <configuration>
           <parameters>true</parameters>
           <compilerArgs>
-            <!-- javac ends before the optimising compiler has earned its time. -->
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseParallelGC</arg>
-            <!-- javac would begin with a heap of 8 MB. -->
-            <arg>-J-Xms512m</arg>
-            <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
-            <!-- Error Prone needs the rest. On JDK 25, javac runs inside Maven and takes its JVM options from .mvn/jvm.config. -->
+            <!-- Error Prone needs these, and the JVM options in .mvn/jvm.config. -->
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -367,11 +339,9 @@
             <include>**/*Properties.java</include>
           </includes>
           <failIfNoTests>${tests.required}</failIfNoTests>
-          <jvm>${tests.jvm}</jvm>
           <statelessTestsetInfoReporter><disable>${tests.quiet}</disable></statelessTestsetInfoReporter>
           <redirectTestOutputToFile>${tests.quiet}</redirectTestOutputToFile>
-          <!-- One fork: with more, Surefire loads the tests into Maven's own JVM, which may be too old.
-               With less room for classes and code, loading them would cause full collections.
+          <!-- With less room for classes and code, loading them would cause full collections.
                A small young generation reuses its pages, and one collector thread leaves the other cores to other JVMs. -->
           <argLine>-Xms1g -Xmx4g -Xmn128m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${tests.compiler}</argLine>
           <!-- As in checker/tern: Java can name a file with any letter only in a UTF-8 locale. -->
@@ -405,16 +375,6 @@
   </build>
 
   <profiles>
-    <!-- Lets Maven itself run on an older JDK. `-P-find-jdk` switches this off, to build engine, tla and jqwik with JDK 21 alone. -->
-    <profile>
-      <id>find-jdk</id>
-      <activation><jdk>(,25)</jdk></activation>
-      <build>
-        <plugins>
-          <plugin><artifactId>maven-toolchains-plugin</artifactId></plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- `mvn verify -Pfull` runs everything. One profile cannot activate another, so it repeats the next five. -->
     <profile>
       <id>full</id>
@@ -480,7 +440,7 @@
         <page.skip>false</page.skip>
       </properties>
     </profile>
-    <!-- `-Pbrowser` lints the page's scripts and tests the page in a browser. Needs Node.js 20, Chromium and Firefox. -->
+    <!-- `-Pbrowser` lints the page's scripts and tests the page in a browser. Needs Node.js 26, Chromium and Firefox. -->
     <profile>
       <id>browser</id>
       <properties>
@@ -536,7 +496,7 @@
         <module>checker/page</module>
       </modules>
     </profile>
-    <!-- Runs inside Maven's own JVM, so on a JDK 25: `JAVA_HOME=... mvn -Pformat spotless:check` (or spotless:apply). -->
+    <!-- `mvn -Pformat spotless:check` checks the format of the Java sources, and `spotless:apply` corrects it. -->
     <profile>
       <id>format</id>
       <build>

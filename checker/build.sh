@@ -41,7 +41,7 @@ rebuild() {
     stamp_tern
     return
   fi
-  command -v mvn >/dev/null || fail "Maven is missing: install it (apt install maven, brew install maven) to build $title"
+  command -v mvn >/dev/null || fail "Maven is missing: install 3.10 or later, from https://maven.apache.org, to build $title"
   printf 'building %s (%s) ...\n' "$title" "${note:-$(reason)}" >&2
   if [[ $target == tern ]]; then
     discard_tern

@@ -14,10 +14,7 @@
   <description>Compiles and tests the templates of `tern assignment`, with solutions that are not distributed</description>
 
   <properties>
-    <!-- A student may still be on Java 21. -->
-    <maven.compiler.release>21</maven.compiler.release>
     <tests.compiler>${tests.long-compiler}</tests.compiler>
-    <tests.jvm>${java21}</tests.jvm>
     <!-- The module has only tests, so there is nothing to install, and its class path names a missing directory. -->
     <maven.install.skip>true</maven.install.skip>
     <lint.javac>-Xlint:all,-processing,-classfile,-requires-automatic,-path</lint.javac>

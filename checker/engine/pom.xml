@@ -14,9 +14,6 @@
   <description>A model checker and fuzzer for any protocol of pure state machines and channels; needs only the JDK at run time</description>
 
   <properties>
-    <!-- A user's project may still be on Java 21. -->
-    <maven.compiler.release>21</maven.compiler.release>
-    <tests.jvm>${java21}</tests.jvm>
     <!-- Some tests read stack traces, which optimised code may omit. -->
     <tests.compiler>${tests.long-compiler} -XX:-OmitStackTraceInFastThrow</tests.compiler>
   </properties>

@@ -13,12 +13,6 @@
   <name>Tern for jqwik</name>
   <description>Random schedules of a protocol, and random behaviours of a spec, as a jqwik Arbitrary; the only artifact with a compile dependency on jqwik</description>
 
-  <properties>
-    <!-- A user's project may still be on Java 21. -->
-    <maven.compiler.release>21</maven.compiler.release>
-    <tests.jvm>${java21}</tests.jvm>
-  </properties>
-
   <dependencies>
     <!-- Generates and shrinks the schedules. -->
     <dependency>

@@ -58,7 +58,7 @@
       <version>${teavm.version}</version>
       <scope>provided</scope>
     </dependency>
-    <!-- Compiles class files to JavaScript. Its Maven plugin would run on Maven's JVM, which may be too old for these class files. -->
+    <!-- Compiles class files to JavaScript. -->
     <dependency>
       <groupId>org.teavm</groupId>
       <artifactId>teavm-tooling</artifactId>
@@ -76,12 +76,7 @@
 
   <build>
     <plugins>
-      <!-- Selects a toolchain even if Maven's own JDK would do. Without one, the executions below would run the `java` on the PATH. -->
-      <plugin>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <configuration><useJdk>Never</useJdk></configuration>
-      </plugin>
-      <!-- Runs the programs that generate sources and build the page and the release files, on the toolchain's JDK, and then the browser tests. -->
+      <!-- Runs the programs that generate sources and build the page and the release files, and then the browser tests. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
@@ -92,7 +87,7 @@
             <phase>generate-sources</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-cp</argument>
                 <classpath/>
@@ -107,7 +102,7 @@
             <goals><goal>exec</goal></goals>
             <configuration>
               <skip>${page.skip}</skip>
-              <executable>java</executable>
+              <executable>${java.home}/bin/java</executable>
               <classpathScope>compile</classpathScope>
               <arguments>
                 <argument>-XX:+UseParallelGC</argument>
@@ -128,7 +123,7 @@
             <goals><goal>exec</goal></goals>
             <configuration>
               <skip>${distribution.skip}</skip>
-              <executable>java</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-Dtern.home=${maven.multiModuleProjectDirectory}</argument>
                 <argument>-cp</argument>
@@ -145,8 +140,7 @@
             <configuration>
               <skip>${browser.skip}</skip>
               <executable>npm</executable>
-              <toolchain>none</toolchain>
-              <commandlineArgs>ci --no-audit --no-fund</commandlineArgs>
+              <commandlineArgs>ci --engine-strict --no-audit --no-fund</commandlineArgs>
             </configuration>
           </execution>
           <execution>
@@ -156,7 +150,6 @@
             <configuration>
               <skip>${browser.skip}</skip>
               <executable>npm</executable>
-              <toolchain>none</toolchain>
               <commandlineArgs>run check</commandlineArgs>
             </configuration>
           </execution>
@@ -167,7 +160,6 @@
             <configuration>
               <skip>${browser.skip}</skip>
               <executable>npm</executable>
-              <toolchain>none</toolchain>
               <commandlineArgs>test</commandlineArgs>
               <environmentVariables><TESTS_SHARDED>${tests.sharded}</TESTS_SHARDED></environmentVariables>
             </configuration>

@@ -14,7 +14,6 @@
   <description>Lints and formats the case studies. Each is a project of its own, which runs its tests.</description>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
     <skipTests>true</skipTests>
     <maven.install.skip>true</maven.install.skip>
     <lint.javac>-Xlint:all,-processing,-classfile,-requires-automatic,-path</lint.javac>

@@ -14,9 +14,6 @@
   <description>TLA+ values, TLC and its configurations, and the comparison of a state machine's graph with its spec's</description>
 
   <properties>
-    <!-- A user's project may still be on Java 21. -->
-    <maven.compiler.release>21</maven.compiler.release>
-    <tests.jvm>${java21}</tests.jvm>
     <tests.classes>concurrent</tests.classes>
   </properties>
 

@@ -6,7 +6,7 @@
   <version>1</version>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <tern.jar>${project.basedir}/lib/tern-engine.jar</tern.jar>
     <!-- The tests stop at the first failure. -Dsurefire.skipAfterFailureCount=0 runs them all. -->

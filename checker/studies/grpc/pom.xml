@@ -6,7 +6,7 @@
   <description>Fuzzes the order of replies and timers in a gRPC channel with retries or hedging</description>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <grpc.version>1.85.1</grpc.version>
     <grpc.artifact>grpc-inprocess</grpc.artifact>

@@ -6,7 +6,7 @@
   <description>Replays a TLA+ spec on three of Kafka's KRaft servers</description>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The test calls a package-private constructor, so it fits only this release. -->
     <kafka.version>4.4.0</kafka.version>

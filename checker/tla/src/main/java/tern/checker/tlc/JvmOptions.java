@@ -84,9 +84,7 @@ record JvmOptions(int threads, int megabytes, boolean shortRun) {
     // Objects that survive a collection belong to the spec or to a state, so promote them
     // immediately.
     arguments.add("-XX:MaxTenuringThreshold=0");
-    if (Runtime.version().feature() >= 23) { // earlier JVMs refuse the option
-      arguments.add("--sun-misc-unsafe-memory-access=allow");
-    }
+    arguments.add("--sun-misc-unsafe-memory-access=allow");
     if (megabytes > 0) {
       // A caller's limit may exceed the machine's memory, so the heap does not start at the limit.
       arguments.add("-Xms" + Math.min(megabytes, HEAP_MEGABYTES) + "m");

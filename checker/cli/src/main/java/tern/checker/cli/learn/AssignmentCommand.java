@@ -22,7 +22,7 @@ import tern.tla.support.TextFiles;
     name = "assignment",
     description = {
       "Writes a programming assignment as a Maven project.",
-      "The project has a task, a skeleton and JUnit tests, and needs Java 21. No file is "
+      "The project has a task, a skeleton and JUnit tests, and needs Java 25. No file is "
           + "overwritten. Without arguments, lists the assignments.",
       "Exit code: 0 if the project is written, 2 for an error.",
     },
