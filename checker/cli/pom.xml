@@ -97,7 +97,7 @@
       <!-- The class path of `checker/tern`: checker/target/lib beside the classes of the modules. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.9.0</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <id>lib</id>

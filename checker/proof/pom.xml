@@ -33,7 +33,7 @@
     <dependency>
       <groupId>tools.aqua</groupId>
       <artifactId>z3-turnkey</artifactId>
-      <version>4.14.1</version>
+      <version>5.3.3</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -84,7 +84,7 @@
       <!-- target/home is the SPARK_HOME of `checker/tern`. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.9.0</version>
+        <version>3.11.0</version>
         <executions>
           <execution>
             <id>home</id>
