@@ -29,7 +29,7 @@ public final class UnboundedException extends RuntimeException {
     super(
         firstLine(graph, limits, advice)
             + advice
-                .filter(unused -> caller == LimitAdvice.Caller.TEST)
+                .filter(_ -> caller == LimitAdvice.Caller.TEST)
                 .map(it -> "\n" + String.join("\n", it.figures()))
                 .orElse(""));
   }

@@ -125,7 +125,7 @@ class ChangedInPlaceTest {
   }
 
   private static <T> void assertOnlyTheChangeIsRefused(T part, Consumer<T> change) {
-    assertEquals(LATE + 1, Check.of(sharing(part, unused -> {})).run().graph().size());
+    assertEquals(LATE + 1, Check.of(sharing(part, _ -> {})).run().graph().size());
     assertEquals(
         "Machine changes the state that it is given" + AFTER,
         mistake(Check.of(sharing(part, change))::run));
@@ -139,7 +139,7 @@ class ChangedInPlaceTest {
     var sampler = Fuzz.of(sharing(new HashSet<Integer>(), set -> set.add(0))).sampler();
     assertThrows(InvalidProtocolException.class, () -> sampler.draw(1, 2 * LATE));
     var property =
-        Fuzz.of(sharing(new HashSet<>(), unused -> {}))
+        Fuzz.of(sharing(new HashSet<>(), _ -> {}))
             .check(always("Adds", now -> now.clock() < LATE || now.part().add(0)));
     assertEquals(
         "the property Adds changes the state that it tests" + AFTER,
@@ -169,7 +169,7 @@ class ChangedInPlaceTest {
   void recordsMayFormACycle() {
     var peer = new Peer(0, new ArrayList<>());
     peer.neighbours().add(new Peer(1, List.of(peer)));
-    assertEquals(LATE + 1, Check.of(sharing(peer, unused -> {})).run().graph().size());
+    assertEquals(LATE + 1, Check.of(sharing(peer, _ -> {})).run().graph().size());
   }
 
   @Test
@@ -229,7 +229,7 @@ class ChangedInPlaceTest {
     var machine =
         new Machine<State<Set<Integer>>>(
             new State<>(0, Set.of()),
-            unused -> {
+            _ -> {
               var both = new HashSet<>(Set.of(1));
               return List.of(
                   new Step<>("A", new State<>(1, both)), new Step<>("B", new State<>(2, both)));
@@ -258,19 +258,18 @@ class ChangedInPlaceTest {
   void aChangeByAPropertyIsRefused() {
     var invariant =
         Check.of(
-            sharing(new HashSet<>(), unused -> {}),
+            sharing(new HashSet<>(), _ -> {}),
             always("Adds", now -> now.clock() < LATE || now.part().add(0)));
     assertEquals(
         "the property Adds changes the state that it tests" + AFTER, mistake(invariant::run));
     var liveness =
-        Check.of(
-            sharing(new HashSet<>(), unused -> {}), eventually("Adds", now -> now.part().add(0)));
+        Check.of(sharing(new HashSet<>(), _ -> {}), eventually("Adds", now -> now.part().add(0)));
     assertEquals("the property Adds changes the state that it tests", mistake(liveness::run));
     var ofNode =
         new Question.OfNode<State<Set<Integer>>, State<Set<Integer>>>(it -> it.part().add(0));
     var question =
         Check.of(
-            sharing(new HashSet<>(), unused -> {}),
+            sharing(new HashSet<>(), _ -> {}),
             List.of(new Question<>("Adds", Question.Kind.REACH, ofNode)));
     assertThrows(InvalidProtocolException.class, question::run);
   }
@@ -307,7 +306,7 @@ class ChangedInPlaceTest {
     var renaming =
         new Machine<>(
             0,
-            unused -> {
+            _ -> {
               var event = new ArrayList<>(List.of("Go"));
               var step = new Step<Integer, Object>(event, 0);
               event.clear();

@@ -240,7 +240,7 @@ class FuzzMistakesTest {
         Fuzz.of(
                 new Counter(
                     n -> Move.owed("Up\033", n + 1, List.of(new Effect.Send<>(0, "m\033")))))
-            .check(always("Small\033", n -> n < 100), sometimes("Never\033", unused -> false));
+            .check(always("Small\033", n -> n < 100), sometimes("Never\033", _ -> false));
     var printed =
         fuzz.seed(1).events(100).run()
             + "\n"

@@ -193,7 +193,7 @@ class FuzzOrderTest {
     @Override
     public List<Move<String, Integer, String>> moves(int node, String value) {
       return shuffled(List.of(3, 1, 2), salt).stream()
-          .filter(unused -> node < 2 && value.isEmpty())
+          .filter(_ -> node < 2 && value.isEmpty())
           .map(it ->
               Move.<String, Integer, String>owed(
                   "Send", "sent", List.of(new Effect.Send<>(node, it + 3 * node))))
@@ -239,7 +239,7 @@ class FuzzOrderTest {
     @Override
     public List<Step<String, String>> steps(String now) {
       return List.of("di", "cy", "ann", "bob").stream()
-          .filter(unused -> now.length() < 10)
+          .filter(_ -> now.length() < 10)
           .map(it -> new Step<>("Elect", now + " " + it))
           .toList();
     }

@@ -72,6 +72,6 @@ final class LazyFieldTest {
           network.send(node, node, new Group(2));
           return sim;
         });
-    assertEquals(List.of(), fuzz.always("True", unused -> true).events(100).run().warnings());
+    assertEquals(List.of(), fuzz.always("True", _ -> true).events(100).run().warnings());
   }
 }

@@ -113,7 +113,7 @@ class OptionalWorkTest {
           sim.node("a").step("Note", () -> threads.add(Thread.currentThread()));
           return sim;
         });
-    assertTrue(fuzz.always("True", unused -> true).events(100).run().holds());
+    assertTrue(fuzz.always("True", _ -> true).events(100).run().holds());
     assertEquals(Set.of(Thread.currentThread()), threads);
   }
 
@@ -124,7 +124,7 @@ class OptionalWorkTest {
     var fail = inOptionalWork(failure);
     var check =
         Check.of(IDLE)
-            .noDeadlock(unused -> {
+            .noDeadlock(_ -> {
               fail.run();
               return false;
             });
@@ -167,7 +167,7 @@ class OptionalWorkTest {
   @Test
   void aListenerHasEveryViolationBeforeTheOptionalWork() {
     var reports = new CopyOnWriteArrayList<String>();
-    var unused =
+    var _ =
         Check.of(IDLE)
             .eventually("Never", world -> false)
             .noDeadlock(world -> reports.add("optional work"))

@@ -117,7 +117,7 @@ final class PassSummaryTest {
         List.of(
             printedBy(Check.of(system)::requireHolds),
             printedBy(Fuzz.of(system).skip("no-step").seed(1).events(300)::requireHolds),
-            ofProperty(unused -> Fuzz.of(system).skip("no-step"), Schedule::requireHolds))) {
+            ofProperty(_ -> Fuzz.of(system).skip("no-step"), Schedule::requireHolds))) {
       assertEquals(expected, text.lines().filter(it -> it.startsWith("Never")).toList());
       assertEquals(names.contains("Prepare"), text.contains("only the start was checked"), text);
     }
@@ -144,7 +144,7 @@ final class PassSummaryTest {
     var fuzz = Fuzz.of(chain(3)).check(Property.inevitably("Always", world -> true)).events(100);
     var line = "Walks cannot prove liveness: Always.";
     assertTrue(printedBy(fuzz::requireHolds).contains(line));
-    assertTrue(ofProperty(unused -> fuzz, Schedule::requireHolds).contains(line));
+    assertTrue(ofProperty(_ -> fuzz, Schedule::requireHolds).contains(line));
   }
 
   @Test
@@ -168,9 +168,9 @@ final class PassSummaryTest {
     var error =
         assertThrows(
             AssertionError.class,
-            () -> ofProperty(unused -> throwing, it -> assertFalse(it.toString().isEmpty())));
+            () -> ofProperty(_ -> throwing, it -> assertFalse(it.toString().isEmpty())));
     var expected = "\"throws ArrayIndexOutOfBoundsException\", which the property never read";
     assertTrue(error.toString().contains(expected), error::toString);
-    assertEquals("", ofProperty(unused -> throwing, it -> assertTrue(it.violated().size() < 2)));
+    assertEquals("", ofProperty(_ -> throwing, it -> assertTrue(it.violated().size() < 2)));
   }
 }

@@ -375,7 +375,7 @@ final class SimulatedWaitsTest {
                   var faults = sim.budget("faults", 2);
                   for (var name : List.of("a", "b", "c")) {
                     var node = sim.node(name);
-                    var unused = node.newExecutor(faults);
+                    var _ = node.newExecutor(faults);
                     node.crashes(faults, () -> {}, () -> {});
                   }
                   return sim;

@@ -29,7 +29,7 @@ class SimulationTest {
   private final class Adder implements Simulation, AutoCloseable {
     private final IntConsumer effect;
     private Supplier<List<String>> steps = () -> List.of("One", "Hundred");
-    private IntPredicate leaks = unused -> false;
+    private IntPredicate leaks = _ -> false;
     private int sum;
 
     Adder(IntConsumer effect) {
@@ -67,7 +67,7 @@ class SimulationTest {
 
   private Fuzz<Adder, String> listing(Supplier<List<String>> steps) {
     return of(() -> {
-      var adder = new Adder(unused -> {});
+      var adder = new Adder(_ -> {});
       adder.steps = steps;
       return adder;
     });
@@ -91,7 +91,7 @@ class SimulationTest {
 
   @Test
   void anInstanceMayServeAnotherWalkOnlyIfItIsReset() {
-    var adder = new Adder(unused -> {});
+    var adder = new Adder(_ -> {});
     adder.steps = () -> adder.sum == 0 ? List.of("One", "Hundred") : List.of();
     assertSays(
         assertThrows(IllegalArgumentException.class, of(() -> adder)::run),
@@ -116,7 +116,7 @@ class SimulationTest {
 
   @Test
   void aFailureThatDoesNotRecurIsReportedWithItsException() {
-    var result = adding(unused -> failOnce(100)).run();
+    var result = adding(_ -> failOnce(100)).run();
     assertFalse(found(result, "throws AssertionError").holds());
     assertSays(result, "AssertionError: lost update", "✗ throws", "is not deterministic");
   }
@@ -129,7 +129,7 @@ class SimulationTest {
 
   @Test
   void aSamplerKeepsAFailureThatDoesNotRecur() {
-    var schedule = adding(unused -> failOnce(3)).sampler().draw(1, 8);
+    var schedule = adding(_ -> failOnce(3)).sampler().draw(1, 8);
     assertEquals(List.of("throws AssertionError"), schedule.violated());
     assertSays(schedule, "lost update", "is not deterministic");
   }
@@ -183,7 +183,7 @@ class SimulationTest {
   @Test
   void aPropertyThatThrowsHidesNoOther() {
     var result =
-        adding(unused -> {})
+        adding(_ -> {})
             .check(
                 always("Ratio", it -> 1 / (it.sum - 1) < 2),
                 sometimes("Goal", it -> 1 / (it.sum - 100) > 1),
@@ -213,7 +213,7 @@ class SimulationTest {
         of(
                 () -> {
                   assertTrue(calls.incrementAndGet() < 20, "too many files");
-                  return new Adder(unused -> {});
+                  return new Adder(_ -> {});
                 })
             .run();
     assertSays(result, "too many files", "3,000 events");
@@ -223,7 +223,7 @@ class SimulationTest {
   void anExceptionFromCloseIsAViolationWithShrunkSteps() {
     var fuzz =
         of(() -> {
-          var adder = new Adder(unused -> {});
+          var adder = new Adder(_ -> {});
           adder.leaks = sum -> sum >= 200;
           return adder;
         });
@@ -251,7 +251,7 @@ class SimulationTest {
   @Test
   void runningOutOfMemoryKeepsTheViolationsOfTheSameRound() {
     var fuzz =
-        adding(unused -> {
+        adding(_ -> {
           if (calls.incrementAndGet() == 100) {
             throw new OutOfMemoryError("planted");
           }
@@ -267,7 +267,7 @@ class SimulationTest {
   @Test
   void aViolationIsKeptIfMemoryRunsOutWhileItIsShrunk() {
     var fuzz =
-        adding(unused -> {
+        adding(_ -> {
           if (calls.incrementAndGet() > 100) {
             throw new OutOfMemoryError("planted");
           }
@@ -285,10 +285,9 @@ class SimulationTest {
 
   @Test
   void twoPropertiesOfOneNameAreRefused() {
-    var fuzz = adding(unused -> {}).check(always("Sum", it -> it.sum < 300));
+    var fuzz = adding(_ -> {}).check(always("Sum", it -> it.sum < 300));
     for (Property<Adder> twin :
-        List.<Property<Adder>>of(
-            sometimes("Sum", unused -> true), eventually("Sum", unused -> true))) {
+        List.<Property<Adder>>of(sometimes("Sum", _ -> true), eventually("Sum", _ -> true))) {
       assertSays(assertThrows(IllegalArgumentException.class, () -> fuzz.check(twin)), "Sum");
     }
   }

@@ -507,7 +507,7 @@ final class SimulationWarningsTest {
     var fuzz =
         simulate((sim, it) -> {
           sim.orderedNetwork().allow(Fault.LOSS, sim.budget("losses", 1));
-          var unused = sim.budget("resets", 1);
+          var _ = sim.budget("resets", 1);
           sim.node("a").crashes(sim.budget("crashes", 1), () -> {}, () -> {});
         });
     assertEquals("Never happened: Lose, a use of the budget resets.", printed(fuzz));

@@ -123,7 +123,7 @@ final class SimulatorOracleTest {
     @Override
     public void submit(int node, int pool, String task, int seconds) {
       var executor = pools.get(node * program.pools() + pool);
-      var unused = executor.schedule(() -> input(node, task), seconds, TimeUnit.SECONDS);
+      var _ = executor.schedule(() -> input(node, task), seconds, TimeUnit.SECONDS);
     }
 
     @Override

@@ -282,7 +282,7 @@ class StaleMessagesTest {
             reports.add(violation.property());
           }
         };
-    var unused = reduced(system).threads(2).run(listener);
+    var _ = reduced(system).threads(2).run(listener);
     return reports;
   }
 

@@ -145,13 +145,13 @@ class ThrowingTest {
 
   @Test
   void aViewThatThrowsIsAViolation() {
-    var view = new Question.View<Integer, Boolean>(n -> n == 2 ? fail() : n, unused -> true);
+    var view = new Question.View<Integer, Boolean>(n -> n == 2 ? fail() : n, _ -> true);
     var question =
         new Question<Integer, Integer>(
             "View", Question.Kind.INVARIANT, new Question.OfNodes<>(view));
     assertEquals(
         List.of("throws AssertionError: Go, Go"),
-        found(Check.of(forking(() -> -1), List.of(question), eventually("Ends", unused -> true))));
+        found(Check.of(forking(() -> -1), List.of(question), eventually("Ends", _ -> true))));
   }
 
   @Test
@@ -166,7 +166,7 @@ class ThrowingTest {
                     : List.of(
                         Move.owed("Send", value + 1, List.of(new Effect.Send<>(0, "bad"))),
                         Move.owed("Tell", value, List.of(new Effect.Tell<>(1, "no number")))),
-            unused -> List.of(Move.owed("Receive", fail(), List.of())));
+            _ -> List.of(Move.owed("Receive", fail(), List.of())));
     assertEquals(
         List.of(
             "throws ClassCastException: no step",

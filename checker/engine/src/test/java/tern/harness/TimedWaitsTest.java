@@ -123,7 +123,7 @@ final class TimedWaitsTest {
 
   /// Returns a server that has a coroutine. Its waits are not released early, so they can time out.
   private static Fuzz<Server, SimulatedStep> withCoroutine(Consumer<Server> start) {
-    return server(start.andThen(unused -> Thread.startVirtualThread(() -> {})));
+    return server(start.andThen(_ -> Thread.startVirtualThread(() -> {})));
   }
 
   /// Returns the violations that a search would report after these steps, and the end of the walk.

@@ -163,7 +163,7 @@ final class VerdictTest {
     var fuzz =
         Fuzz.simulate(
                 simulator -> simulator.node("a").step("Go", () -> new Thread(() -> {}).start()))
-            .always("True", unused -> true);
+            .always("True", _ -> true);
     assertFalse(fuzz.replay("Go at a").holds());
     assertNotDecided("threads", fuzz.replay("Go at a")::requireHolds);
     assertTrue(fuzz.skip("threads").replay("Go at a").holds());

@@ -89,17 +89,17 @@ final class AdvisedMethod {
 
   private static String type(Value value) {
     return switch (value) {
-      case Int unused -> "int";
-      case Bool unused -> "boolean";
+      case Int _ -> "int";
+      case Bool _ -> "boolean";
       default -> referenceType(value);
     };
   }
 
   private static String referenceType(Value value) {
     return switch (value) {
-      case Int unused -> "Integer";
-      case Bool unused -> "Boolean";
-      case Str unused -> "String";
+      case Int _ -> "Integer";
+      case Bool _ -> "Boolean";
+      case Str _ -> "String";
       default -> "Value";
     };
   }

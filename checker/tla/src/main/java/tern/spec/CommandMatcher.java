@@ -83,7 +83,7 @@ final class CommandMatcher {
     }
     var command = choices.command(type);
     try {
-      var unused = methods.arguments(command.method(), command.arguments());
+      var _ = methods.arguments(command.method(), command.arguments());
       return command;
     } catch (UserError misfit) {
       // A parameter may have the name of a choice by chance, and be meant for the last argument.
@@ -133,7 +133,7 @@ final class CommandMatcher {
     if (command == null) {
       var method = method(call);
       command = source == Spec.Source.QUINT_TRACE ? byName(method, call) : byPosition(method, call);
-      var unused = methods.arguments(method, command.arguments()); // throws on a misfit
+      var _ = methods.arguments(method, command.arguments()); // throws on a misfit
       if (cache.size() >= MAX_CACHED_CALLS) {
         cache.clear();
       }

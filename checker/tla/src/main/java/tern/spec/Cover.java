@@ -155,7 +155,7 @@ final class Cover {
   private Place place(Run run) {
     return places.computeIfAbsent(
         Set.copyOf(run.states()),
-        unused -> {
+        _ -> {
           var place = new Place();
           place.untried.addAll(run.enabled());
           series.use.countUncertain(run.uncertain());

@@ -91,7 +91,7 @@ final class CoverageCount {
     var successors = new HashMap<Node, Node>();
     var withSeveral = new HashSet<Node>();
     for (var edge : matching) {
-      if (!successors.computeIfAbsent(edge.from, unused -> edge.to).equals(edge.to)) {
+      if (!successors.computeIfAbsent(edge.from, _ -> edge.to).equals(edge.to)) {
         withSeveral.add(edge.from);
       }
     }

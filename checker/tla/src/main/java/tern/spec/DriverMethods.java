@@ -69,7 +69,7 @@ final class DriverMethods {
             signatures.add(List.of(it.getName(), List.of(it.getParameterTypes())))
                 && isCallable(it))
         .forEach(it ->
-            methods.computeIfAbsent(methodName(it.getName()), unused -> new ArrayList<>()).add(it));
+            methods.computeIfAbsent(methodName(it.getName()), _ -> new ArrayList<>()).add(it));
   }
 
   /// Makes a method accessible. Returns false if its module does not allow that.

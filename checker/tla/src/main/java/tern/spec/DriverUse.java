@@ -144,8 +144,8 @@ final class DriverUse {
       if (!name.isListedBy(command.call().name())) {
         var served =
             command.isGeneral()
-                ? byCall.computeIfAbsent(command.call(), unused -> new TreeSet<>())
-                : byMethod.computeIfAbsent(command.method(), unused -> new TreeSet<>());
+                ? byCall.computeIfAbsent(command.call(), _ -> new TreeSet<>())
+                : byMethod.computeIfAbsent(command.method(), _ -> new TreeSet<>());
         served.add(name.servedBy(command.call()));
       }
       noteBypassed(driver, edge);

@@ -107,7 +107,7 @@ public final class LogResult {
                     + " matches only if its values are read as partial; if the code logs only parts of them, add --partial, or call validatePartially");
       }
       return describe(
-          spec, file, searched, doubt.filter(unused -> searched.verdict() != Verdict.VIOLATED));
+          spec, file, searched, doubt.filter(_ -> searched.verdict() != Verdict.VIOLATED));
     } catch (Ambiguous e) {
       var result = new LogResult(file, Verdict.UNDECIDED, List.of());
       result.json.put("steps", e.steps);

@@ -58,7 +58,7 @@ final class UncoveredOutcomes {
   /// Notes that a driver has made the call of an edge, and that this call has several outcomes.
   void add(DriverClass driver, Edge edge) {
     var made = new MadeCall(driver, edge.from, driver.command(edge).call());
-    open.computeIfAbsent(made.call().name(), unused -> new LinkedHashSet<>()).add(made);
+    open.computeIfAbsent(made.call().name(), _ -> new LinkedHashSet<>()).add(made);
   }
 
   Stream<String> warnings() {

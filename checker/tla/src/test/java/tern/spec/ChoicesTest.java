@@ -342,7 +342,7 @@ final class ChoicesTest {
         return moved(k, a, b);
       }
     }
-    try (var unused = spec.series()) {
+    try (var _ = spec.series()) {
       spec.cover(InOrder::new, 1).requireComplete();
       assertEquals(Set.of("1 10 3", "1 10 4", "1 20 3", "1 20 4", "2 3 null", "2 4 null"), calls);
       calls.clear();

@@ -74,7 +74,7 @@ final class DriverVerdictTest {
   }
 
   private Spec spec(String definitions, String config) throws IOException {
-    var unused = SmallSpecs.of(directory, definitions);
+    var _ = SmallSpecs.of(directory, definitions);
     Files.writeString(directory.resolve("Small.cfg"), "INIT Init NEXT Next " + config);
     return Spec.of(directory.resolve("Small.tla"));
   }
@@ -110,7 +110,7 @@ final class DriverVerdictTest {
       }
     }
     var spec = spec(TALLY, "");
-    try (var unused = spec.series()) {
+    try (var _ = spec.series()) {
       assertEquals(5, spec.cover(Tally::new, 1).requireComplete().states());
       assertFails("nothing was compared", () -> spec.cover(Blind::new, 1));
       assertFails("nothing was compared", () -> spec.test(Blind::new, 10, 1));

@@ -296,7 +296,7 @@ final class DriverWarningsTest {
   @Tag("exhaustive")
   void neitherTheEndOfPlusCalNorAnOutcomeBeyondAConstraintMakesACoverIncomplete(
       @TempDir Path directory) throws IOException {
-    var unused =
+    var _ =
         SmallSpecs.of(
             directory,
             """

@@ -87,7 +87,7 @@ final class ShorteningTest {
   @Test
   void theCandidatesForJqwikDoNotDependOnTheCache() {
     var warm = clock();
-    var unused = warm.behaviour("Add(1), ".repeat(6) + "Add(1)"); // expands every state
+    var _ = warm.behaviour("Add(1), ".repeat(6) + "Add(1)"); // expands every state
     try (var series = warm.series()) {
       for (long seed = 0; seed < 20; seed++) {
         var drawn = series.draw(seed, 4);

@@ -97,7 +97,7 @@ final class WrittenNamesTest {
 
   @BeforeAll
   static void open(@TempDir Path directory) throws IOException {
-    var unused = SmallSpecs.of(directory, DEFINITIONS);
+    var _ = SmallSpecs.of(directory, DEFINITIONS);
     var config = "INIT Init NEXT Next CONSTANTS Add <- MCAdd Clear <- Never";
     spec =
         Spec.of(
@@ -152,7 +152,7 @@ final class WrittenNamesTest {
   @Test
   @Tag("exhaustive")
   void aReplacedHelperKeepsItsWrittenName(@TempDir Path directory) throws IOException {
-    var unused =
+    var _ =
         SmallSpecs.of(
             directory,
             """
@@ -214,7 +214,7 @@ final class WrittenNamesTest {
         Add(k) == n' = n
         Next == When(Put(3)) /\\ Add(2)
         """;
-    var unused = SmallSpecs.of(directory, text).cover(AsWritten::new, 1);
+    var _ = SmallSpecs.of(directory, text).cover(AsWritten::new, 1);
     assertEquals(Set.of("add 2"), calls);
   }
 

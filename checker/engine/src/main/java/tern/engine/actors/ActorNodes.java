@@ -228,11 +228,11 @@ public final class ActorNodes<M> {
     var chosen = new HashMap<Move<?, ?, ?>, List<@Nullable Object>>();
     var moves = new Moves(event.actor(), value, chosen);
     switch (event) {
-      case ActorEvent.Own unused -> moves.addOwnSteps();
+      case ActorEvent.Own _ -> moves.addOwnSteps();
       case ActorEvent.Receive it ->
           moves.addDelivery(new Envelope<>(it.from(), it.actor(), (M) it.message()));
       case ActorEvent.Timeout it -> moves.addTimeout(it.timer());
-      case ActorEvent.Restart unused -> moves.addRestart();
+      case ActorEvent.Restart _ -> moves.addRestart();
       default -> {} // a fault has no handler
     }
     return chosen;

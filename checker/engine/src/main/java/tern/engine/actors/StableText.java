@@ -51,7 +51,7 @@ public final class StableText<E> implements StepTexts<E> {
   /// Returns the summaries by which the fuzzer measures its coverage of a protocol.
   public static <N, M, E> Outline<N, M, E> outline() {
     return new Outline<>(
-        CoverageSummary::of, unused -> "", CoverageSummary::of, event -> oneLine(name(event)));
+        CoverageSummary::of, _ -> "", CoverageSummary::of, event -> oneLine(name(event)));
   }
 
   /// Returns an event's name. It equals [ValueFormat#stored] wherever that cannot depend on the
@@ -120,10 +120,10 @@ public final class StableText<E> implements StepTexts<E> {
           ComparedFields.isHandWritten(record.getClass())
               ? formatObject(record, style, depth)
               : ValueFormat.call(record, RecordType.parts(record).stream().map(part));
-      case Record unused when style == Style.LABELLED -> ValueFormat.formatLabelled(value, part);
-      case Record unused -> ValueFormat.format(value, part);
-      case Collection<?> unused -> ValueFormat.format(value, part);
-      case Map<?, ?> unused -> ValueFormat.format(value, part);
+      case Record _ when style == Style.LABELLED -> ValueFormat.formatLabelled(value, part);
+      case Record _ -> ValueFormat.format(value, part);
+      case Collection<?> _ -> ValueFormat.format(value, part);
+      case Map<?, ?> _ -> ValueFormat.format(value, part);
       case null -> ValueFormat.format(null, part);
       default -> formatObject(value, style, depth);
     };

@@ -124,7 +124,7 @@ final class Exploration<S, N, M, E> {
           graph.setHang(hang.after(graph.eventsTo(hangingState)));
           // The states before it may have a violation, if all earlier chunks have been merged.
           if (chunk.sequence == nextToMerge) {
-            var unused = merge(expandPrefix(chunk, chunk.expanded()));
+            var _ = merge(expandPrefix(chunk, chunk.expanded()));
           }
         });
     if (!ended || !violations.anyBelow(graph.expanded())) {

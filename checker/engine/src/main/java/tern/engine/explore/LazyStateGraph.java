@@ -52,7 +52,7 @@ public final class LazyStateGraph<S, N, E> {
       worker.forEachStep(
           graph.root(number), (event, root) -> graph.addWithEvent(root, number, event));
       if (!graph.questions().isEmpty()) {
-        var unused = graph.isTrue(0, number); // evaluates all questions, any of which may throw
+        var _ = graph.isTrue(0, number); // evaluates all questions, any of which may throw
       }
     } catch (RuntimeException | Error e) {
       if (e instanceof Error && !Thrown.isViolation(e)) {

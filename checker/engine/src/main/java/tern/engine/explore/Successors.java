@@ -41,7 +41,7 @@ final class Successors {
   Successors(VectorTree tree) {
     this.tree = tree;
     this.pairCaches = new PairCache[tree.innerCells()];
-    Arrays.setAll(pairCaches, unused -> new PairCache(tree));
+    Arrays.setAll(pairCaches, _ -> new PairCache(tree));
     this.vectors = new int[PairBatch.MAX][tree.cells()];
   }
 

@@ -114,11 +114,11 @@ public final class Campaign {
       replay.clear();
       subject.tidy();
       ranOutOfMemory = true;
-      var unused = reportViolations(onViolations);
+      var _ = reportViolations(onViolations);
       throw e;
     } catch (HangException e) {
       hangs = true;
-      var unused = reportViolations(onViolations);
+      var _ = reportViolations(onViolations);
       throw e;
     } finally {
       if (!hangs) {

@@ -164,7 +164,7 @@ final class CorpusReplay {
     current = prefix;
     for (var name : subject.violated()) {
       violations.computeIfAbsent(
-          name, unused -> RawViolation.beforeWalks(name, prefix.schedule(), subject));
+          name, _ -> RawViolation.beforeWalks(name, prefix.schedule(), subject));
     }
     return new Position(prefix, subject.save());
   }

@@ -114,7 +114,7 @@ final class EvaluatorWalks {
   List<String> longest() {
     var names = new ArrayList<String>();
     subject.reset();
-    var unused =
+    var _ =
         follow(
             series.longest(),
             step -> {

@@ -31,7 +31,7 @@ final class HeldMessages {
   }
 
   boolean holds(Choice delivery) {
-    return releases.computeIfAbsent(delivery.key(), unused -> drawRelease()) > stepsTaken;
+    return releases.computeIfAbsent(delivery.key(), _ -> drawRelease()) > stepsTaken;
   }
 
   private int drawRelease() {

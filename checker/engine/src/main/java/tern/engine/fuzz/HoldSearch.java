@@ -143,7 +143,7 @@ final class HoldSearch {
   private void expand(Rest rest) {
     var run = new ArrayList<Taken>();
     resume(rest.point);
-    for (int step : optionalSteps(unused -> true)) {
+    for (int step : optionalSteps(_ -> true)) {
       resume(rest.point);
       if (take(step)) {
         run.addAll(settle());
@@ -156,7 +156,7 @@ final class HoldSearch {
     }
     for (var taken : rest.debt <= MAX_DEBT_TO_EXPAND ? run : List.<Taken>of()) {
       if (taken.before.holds().size() <= MAX_HOLDS_TO_EXPAND && isWorthHolding(taken)) {
-        var unused = hold(taken);
+        var _ = hold(taken);
       }
     }
   }
@@ -221,7 +221,7 @@ final class HoldSearch {
   /// Takes an optional step, and returns false if there is none. Sometimes more steps that use the
   /// same budget or none follow at once, as when two nodes fail together.
   private boolean inject() {
-    var optional = optionalSteps(unused -> true);
+    var optional = optionalSteps(_ -> true);
     if (optional.isEmpty()) {
       return false;
     }
@@ -271,7 +271,7 @@ final class HoldSearch {
       }
       if (stepper.canTake()) {
         run.add(new Taken(here(), view.move(step)));
-        var unused = take(step);
+        var _ = take(step);
       }
     }
     credit -= stepper.isAtMaxLength() && !run.isEmpty() ? 1 : 0;

@@ -85,7 +85,7 @@ final class RemoteRounds {
     for (var violation : result.violations()) {
       // A subject may be unable to interpret the name of a step that it has never listed.
       if (replayed.addAll(violation.schedule())) {
-        var unused = Shrinker.followStored(subject, violation.schedule());
+        var _ = Shrinker.followStored(subject, violation.schedule());
         subject.end();
       }
       long events = before + violation.events();

@@ -149,7 +149,7 @@ final class RestingStates {
       return cell.debt;
     }
     int keptBefore = kept.size();
-    var unused = kept.intern(hash(point, Shape::exact));
+    var _ = kept.intern(hash(point, Shape::exact));
     if (!isCovered) {
       cell.budgets.add(budget);
     }
@@ -200,7 +200,7 @@ final class RestingStates {
   /// @param sample receives a random state, preferably one with much budget and few draws
   /// @param events returns the number of steps so far
   void visit(Consumer<Rest> expand, Consumer<Rest> sample, LongSupplier events) {
-    int due = uses.next(unused -> true);
+    int due = uses.next(_ -> true);
     int use = strata.stream().allMatch(it -> it.groups(due).isEmpty()) ? SAMPLE : due;
     int index = strataByUse.get(use).next(it -> !strata.get(it).groups(use).isEmpty());
     var stratum = strata.get(index);

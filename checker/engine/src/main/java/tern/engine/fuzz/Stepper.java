@@ -193,7 +193,7 @@ final class Stepper {
   }
 
   void take(int step) {
-    var unused = takeOrUndo(step, /* before= */ null);
+    var _ = takeOrUndo(step, /* before= */ null);
   }
 
   /// Takes a step, and returns whether the walk keeps it. Given a snapshot of the state `before`,

@@ -166,7 +166,7 @@ public final class Expander<S, N, M, E> implements StateView<S> {
     for (int node = 0; node < nodeCount; node++) {
       aboveNodes |= tree.ancestors(node);
     }
-    var unused = writer.write(cells, aboveNodes);
+    var _ = writer.write(cells, aboveNodes);
   }
 
   /// Compresses the state vector of a successor with the [VectorTree], and returns the compressed

@@ -119,7 +119,7 @@ public final class Interner<T> {
       var known = ids.get(key);
       return known != null
           ? known
-          : ids.computeIfAbsent(key, unused -> add(value, /* mayChange= */ true));
+          : ids.computeIfAbsent(key, _ -> add(value, /* mayChange= */ true));
     }
     return ValueCodes.id(internCoded(value));
   }
@@ -194,7 +194,7 @@ public final class Interner<T> {
   public void requireUnchanged() {
     if (watchedName != null) {
       for (int id = size() - 1; id >= 0; id--) {
-        var unused = value(id);
+        var _ = value(id);
       }
     }
   }

@@ -45,7 +45,7 @@ final class LazyState<S> {
   static <N, M> boolean isSupportedBy(NodeSystem<?, N, M, ?> system, int nodeCount, int linkCount) {
     var wasRead = new AtomicBoolean();
     try {
-      var unused =
+      var _ =
           system.state(
               unreadable(nodeCount, wasRead),
               unreadable(linkCount, wasRead),

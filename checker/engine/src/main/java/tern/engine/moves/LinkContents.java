@@ -94,7 +94,7 @@ public final class LinkContents {
     for (var link : links) {
       int index = inboxes.size();
       var kind = List.of(link.isInbox(), link.skips(), link.kind());
-      firstOfKind[index] = first.computeIfAbsent(kind, unused -> index);
+      firstOfKind[index] = first.computeIfAbsent(kind, _ -> index);
       inboxes.add(
           firstOfKind[index] == index ? new PagedArray<>() : inboxes.get(firstOfKind[index]));
     }

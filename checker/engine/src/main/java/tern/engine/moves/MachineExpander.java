@@ -85,7 +85,7 @@ final class MachineExpander<S, N, M, E> {
 
   /// Whether the current state has a modifiable part, and so must be watched for changes in place.
   boolean isModifiable() {
-    var unused = value();
+    var _ = value();
     return parts.isModifiable;
   }
 
@@ -101,7 +101,7 @@ final class MachineExpander<S, N, M, E> {
     var moves =
         encode(copies.during(() -> StateMachines.moves(cache.system, from, recover, watched)));
     if (!watched && parts.wroteModifiable) {
-      var unused = StateMachines.moves(cache.system, from, recover, /* watched= */ true);
+      var _ = StateMachines.moves(cache.system, from, recover, /* watched= */ true);
     }
     for (int step = 0; step < moves.size(); step++) {
       int[] successor = successors[step];

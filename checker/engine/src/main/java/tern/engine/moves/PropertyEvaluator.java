@@ -118,7 +118,7 @@ public final class PropertyEvaluator<S, N> {
 
   private void addToGroup(Question<S, N> question, int index) {
     switch (question.scope()) {
-      case Question.OfNode<S, N> unused -> goalsOfNode.set(index, question.kind() == Kind.REACH);
+      case Question.OfNode<S, N> _ -> goalsOfNode.set(index, question.kind() == Kind.REACH);
       case Question.OfNodes<S, N>(var view) ->
           ofNodes.add(addViewQuestion(index, view, /* allows= */ null));
       case Question.WhenQuiet<S, N>(var view) -> {
@@ -127,11 +127,11 @@ public final class PropertyEvaluator<S, N> {
       }
       case Question.OfSteps<S, N>(var start, var allows) ->
           ofSteps.add(addViewQuestion(index, start, allows));
-      case Question.AtRest<S, N> unused -> atRest.set(index);
-      case Question.OfNodeAtRest<S, N> unused -> ofNodeAtRest.set(index);
+      case Question.AtRest<S, N> _ -> atRest.set(index);
+      case Question.OfNodeAtRest<S, N> _ -> ofNodeAtRest.set(index);
       case Question.OfState<S, N>(ProjectedTest<S> test) ->
           projected.add(new ProjectedQuestion<>(index, new ProjectedResults<>(test, cache)));
-      case Question.OfState<S, N> unused -> ofState.set(index);
+      case Question.OfState<S, N> _ -> ofState.set(index);
       case Question.OfStatePair<S, N>(var test) ->
           ofStatePairs.add(new StatePairTest<>(index, question.name(), test, cache));
       case Question.AtEnd<S, N> it -> {

@@ -196,7 +196,7 @@ public final class TransitionCache<S, N, M, E> {
       ownMoves.add(new PagedArray<>());
       afterNotes.add(new Memo<>());
     }
-    links.forEach(unused -> receipts.add(new Memo<>()));
+    links.forEach(_ -> receipts.add(new Memo<>()));
     classes = new TransitionClasses(nodeCount, links);
     packer = new MovePacker<>(system, links, ids, classes);
     if (byComponent) {
@@ -553,7 +553,7 @@ public final class TransitionCache<S, N, M, E> {
 
   /// Returns one move in the layout of [PackedMoves].
   public int[] pack(Cause cause, Move<N, M, E> move) {
-    return packer.packAll(cause, List.of(move), unused -> true);
+    return packer.packAll(cause, List.of(move), _ -> true);
   }
 
   /// Packs the moves that `call` returns, or its exception if that counts as a violation.

@@ -133,9 +133,9 @@ public final class NodeFields {
     return switch (value) {
       case null -> "none";
       case Optional<?> optional -> text(optional.orElse(null));
-      case Record unused -> ValueFormat.formatLabelled(value, NodeFields::text);
-      case Collection<?> unused -> ValueFormat.format(value, NodeFields::text);
-      case Map<?, ?> unused -> ValueFormat.format(value, NodeFields::text);
+      case Record _ -> ValueFormat.formatLabelled(value, NodeFields::text);
+      case Collection<?> _ -> ValueFormat.format(value, NodeFields::text);
+      case Map<?, ?> _ -> ValueFormat.format(value, NodeFields::text);
       default -> StableText.name(value);
     };
   }

@@ -122,10 +122,10 @@ final class PageActions<N, M, E> {
             switch (event) {
               case ActorEvent.Own it -> NodeFields.text(it.label());
               case ActorEvent.Timeout it -> "Timeout " + it.timer();
-              case ActorEvent.Receive unused -> messageText;
+              case ActorEvent.Receive _ -> messageText;
               case ActorEvent it -> (it.action() + " " + messageText).strip();
               case Unreliable.OfNetwork<?> it -> it.fault().action() + " " + messageText;
-              case Record unused -> StableText.labelled(event);
+              case Record _ -> StableText.labelled(event);
               default -> title.name();
             });
     boolean isNumbered = event instanceof ActorEvent && title.isRepeated();

@@ -121,7 +121,7 @@ final class PageCards<N, M> {
     var channel = system.links().get(link);
     return describedMessages.computeIfAbsent(
         new MessageOnLink(link, message),
-        unused -> {
+        _ -> {
           var text = ValueFormat.brief(NodeFields.text(content(message)));
           return new InFlightMessage(channel.sender(message), channel.to(), text);
         });

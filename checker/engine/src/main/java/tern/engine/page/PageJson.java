@@ -182,7 +182,7 @@ public final class PageJson {
 
   /// Returns the number of a value in a table, to which it is added if it is new.
   private static <T> int number(Map<T, Integer> table, T value) {
-    return table.computeIfAbsent(value, unused -> table.size());
+    return table.computeIfAbsent(value, _ -> table.size());
   }
 
   /// Returns the JSON of the graph. A state's row has its facts, and then for each step the action

@@ -55,7 +55,7 @@ public final class PageStates<S, N, M, E> {
     this.system = Guard.of(protocol);
     this.properties = properties.stream().filter(it -> it.kind() != Kind.EVERY_STEP).toList();
     this.stepProperties = properties.stream().filter(it -> it.kind() == Kind.EVERY_STEP).toList();
-    var unused = state(starts().getFirst());
+    var _ = state(starts().getFirst());
     this.cards = new PageCards<>(system, name(protocol));
     this.steps = new PageSteps<>(system);
     this.actions = new PageActions<>(system, cards);

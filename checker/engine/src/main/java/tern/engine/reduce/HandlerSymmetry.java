@@ -179,7 +179,7 @@ final class HandlerSymmetry<M> {
           content instanceof Envelope<?> it && actors.network() == Link.Kind.FIFO
               ? it.to()
               : content;
-      outcome.effects.computeIfAbsent(group, unused -> new ArrayList<>()).add(content);
+      outcome.effects.computeIfAbsent(group, _ -> new ArrayList<>()).add(content);
       if (content instanceof Effect.Tell) {
         outcome.notes.add(content);
       }

@@ -66,11 +66,11 @@ public final class StaleReduction<S, E> {
     for (var state : states) {
       Watchdog.atStart();
       for (var bound : bounds) {
-        var unused = watched("a bound", bound).test(state);
+        var _ = watched("a bound", bound).test(state);
       }
       for (var it : tests) {
         if (it.kind() != Property.Kind.EVERY_STEP) {
-          var unused = it.test().test(state);
+          var _ = it.test().test(state);
         } else if (!it.allows(state, state)) {
           return false;
         }

@@ -187,7 +187,7 @@ public final class Container {
     if (forEachEntry == null) {
       ((Map<?, ?>) map).forEach(action);
     } else {
-      var unused = call(forEachEntry, map, action);
+      var _ = call(forEachEntry, map, action);
     }
   }
 

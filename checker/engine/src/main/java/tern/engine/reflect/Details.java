@@ -200,7 +200,7 @@ public final class Details {
   private static @Nullable Object afterPrinting(Object value, FieldReader field) {
     try {
       if (!Modifier.isFinal(field.field().getModifiers())) {
-        var unused = value.toString();
+        var _ = value.toString();
       }
     } catch (RuntimeException ignored) {
       // Then nothing is cached.

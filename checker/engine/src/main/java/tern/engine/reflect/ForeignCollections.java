@@ -25,14 +25,14 @@ public final class ForeignCollections {
   public static @Nullable Object toJdk(@Nullable Object value) {
     return switch (value) {
       case null -> null;
-      case Record unused -> value;
-      case Collection<?> unused -> value;
-      case Map<?, ?> unused -> value;
-      case CharSequence unused -> value;
-      case Path unused -> value;
+      case Record _ -> value;
+      case Collection<?> _ -> value;
+      case Map<?, ?> _ -> value;
+      case CharSequence _ -> value;
+      case Path _ -> value;
       case Iterable<?> iterable -> ofIterable(iterable);
-      case Enum<?> unused -> value;
-      case Number unused -> value;
+      case Enum<?> _ -> value;
+      case Number _ -> value;
       default -> hasSupertype(value, "Tuple") ? components(value) : value;
     };
   }

@@ -58,7 +58,7 @@ public record Structure(
         type,
         kind,
         container,
-        FieldReader.of(it.fields().stream().filter(unused -> kind == Kind.PARTS)),
+        FieldReader.of(it.fields().stream().filter(_ -> kind == Kind.PARTS)),
         FAMILY.get(container != null ? container.family() : type),
         keepsParts,
         it.ignoresOrder() && !hasOwnEquals,

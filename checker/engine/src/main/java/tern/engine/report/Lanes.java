@@ -183,7 +183,7 @@ public final class Lanes {
   /// Announces that a step sends a message, so that the step's [#departures] show it.
   public void sent(int step, int from, int to) {
     if (from != to) {
-      flights.computeIfAbsent(step, unused -> new ArrayList<>()).add(new Flight(from, to));
+      flights.computeIfAbsent(step, _ -> new ArrayList<>()).add(new Flight(from, to));
     }
   }
 

@@ -21,8 +21,8 @@ public sealed interface TraceEnd {
   /// Returns the length of the cycle, as trace files store it; empty for a finite trace.
   default OptionalInt repeated() {
     return switch (this) {
-      case Finite unused -> OptionalInt.empty();
-      case Stays unused -> OptionalInt.of(0);
+      case Finite _ -> OptionalInt.empty();
+      case Stays _ -> OptionalInt.of(0);
       case Repeats(int steps) -> OptionalInt.of(steps);
     };
   }

@@ -53,8 +53,8 @@ public final class CheckPlan<S, E> {
   public Skips skips = Skips.NONE;
 
   // The settings that only commands change; see the methods of Check.
-  public Predicate<Property<S>> isAsked = unused -> true;
-  public Predicate<Question<S, ?>> hasVerdict = unused -> true;
+  public Predicate<Property<S>> isAsked = _ -> true;
+  public Predicate<Question<S, ?>> hasVerdict = _ -> true;
   public SearchSpace.Search<S, E> search = SearchSpace::explore;
 
   /// Whether the search keeps no steps, which the check of liveness needs.

@@ -83,7 +83,7 @@ final class Counterexamples<S, E> {
     long states = graph.extent().size() - graph.extent().outside();
     var line = markedLine(Text.format("%s is not reachable: %,d states, %s", name, states, scope));
     var emptyPath = real(new Path<>(graph.state(StateGraph.INITIAL), List.of()));
-    return new Violation<>(name, line, emptyPath, List.of(), unused -> line + "\n");
+    return new Violation<>(name, line, emptyPath, List.of(), _ -> line + "\n");
   }
 
   /// Returns the violation of the graph's question with this index, which must have a witness.

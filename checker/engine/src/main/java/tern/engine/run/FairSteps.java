@@ -56,7 +56,7 @@ final class FairSteps<E> implements LivenessProblem.Conditions<E> {
 
   private static Fairness<?> defaultOf(NodeSystem<?, ?, ?, ?> protocol) {
     return switch (protocol) {
-      case ActorSystem<?> unused -> DeclaredFairness.OF_ACTORS;
+      case ActorSystem<?> _ -> DeclaredFairness.OF_ACTORS;
       case Unreliable<?, ?, ?, ?> it -> defaultOf(it.wrapped());
       default -> Fairness.byDefault();
     };

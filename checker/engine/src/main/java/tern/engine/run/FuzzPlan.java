@@ -31,7 +31,7 @@ public final class FuzzPlan {
   public int steps = CampaignSettings.DEFAULT_STEPS;
   public Strategy strategy = Strategy.GUIDED;
   public boolean untilFirst;
-  public LongConsumer progress = unused -> {};
+  public LongConsumer progress = _ -> {};
 
   /// Opens the corpus, or returns null if the run has none.
   public Supplier<@Nullable CorpusDirectory> corpus = () -> null;
@@ -39,8 +39,8 @@ public final class FuzzPlan {
   // The settings that only commands change; see the methods of Fuzz.
   public Function<Subject, Triage> triage =
       it -> new Triage(it, Causes.NONE, Shrinker.DEFAULT_STATES);
-  public Predicate<String> isReported = unused -> true;
-  public Predicate<CampaignStatistics> isOver = unused -> false;
+  public Predicate<String> isReported = _ -> true;
+  public Predicate<CampaignStatistics> isOver = _ -> false;
   public Supplier<List<Warning>> otherWarnings = List::of;
   public RemoteBatch.@Nullable Workers workers;
 

@@ -93,7 +93,7 @@ public final class FuzzedProtocol<S, E> {
 
   /// Throws if a property of the calm phase has the name of another, or of one of `others`.
   private void requireDistinctNames(List<Property<S>> others) {
-    var unused = PropertyLists.union(others, calmProperties());
+    var _ = PropertyLists.union(others, calmProperties());
   }
 
   public void requireKnownSkips() {
@@ -156,7 +156,7 @@ public final class FuzzedProtocol<S, E> {
 
   private Optional<Warning> takeCalmWarning() {
     boolean hasGoals = !asked(calmProperties()).isEmpty();
-    return system.calmPhase().flatMap(CalmPhase::takeWarning).filter(unused -> hasGoals);
+    return system.calmPhase().flatMap(CalmPhase::takeWarning).filter(_ -> hasGoals);
   }
 
   private boolean isPrepared() {
@@ -236,7 +236,7 @@ public final class FuzzedProtocol<S, E> {
 
   /// Returns a replayer for which a `sometimes` property is violated only if it throws.
   Replayer<S, E> plainReplayer() {
-    return replayer(goal -> goal.test().or(unused -> true)); // ignores the test's result
+    return replayer(goal -> goal.test().or(_ -> true)); // ignores the test's result
   }
 
   /// Returns a replayer that checks the invariants, deadlock, steps and liveness, and for each

@@ -57,7 +57,7 @@ final class IgnoredMessages {
     }
     return answers.computeIfAbsent(
         new Delivery(receiver, mail),
-        unused ->
+        _ ->
             CurrentViolations.outcome(() -> changesNothing(world.actors(), receiver, mail))
                 .equals(true));
   }

@@ -67,8 +67,8 @@ public final class LimitAdviser<S> {
     return graph
         .stopped()
         .filter(List.of(Stop.STATES, Stop.TIME, Stop.MEMORY)::contains)
-        .filter(unused -> !graph.isExcerpt())
-        .map(unused -> measure(caller, reductionsLeftOut));
+        .filter(_ -> !graph.isExcerpt())
+        .map(_ -> measure(caller, reductionsLeftOut));
   }
 
   private LimitAdvice measure(Caller caller, List<String> reductionsLeftOut) {
@@ -94,7 +94,7 @@ public final class LimitAdviser<S> {
         .filter(it -> it.mean >= MANY_IGNORED)
         .flatMap(it -> OptionalWork.attempt(() -> check.canDropStale(it.states)))
         .filter(isAccepted -> isAccepted)
-        .flatMap(unused -> dropStale(caller))
+        .flatMap(_ -> dropStale(caller))
         .ifPresent(reductions::add);
     if (check.canAddSymmetry()) {
       OptionalWork.attempt(() -> symmetry(caller)).flatMap(it -> it).ifPresent(reductions::add);

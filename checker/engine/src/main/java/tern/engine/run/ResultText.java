@@ -92,7 +92,7 @@ public record ResultText<S, E>(Result<S, E> result) {
         + sampleLine().map(it -> it + "\n").orElse("")
         + graph
             .keptApartBy()
-            .filter(unused -> graph.equalStatesSample().isEmpty())
+            .filter(_ -> graph.equalStatesSample().isEmpty())
             .map(it ->
                 "Equal states behave differently, so those that differ in "
                     + it

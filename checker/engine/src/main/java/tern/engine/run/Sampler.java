@@ -139,8 +139,7 @@ public final class Sampler<S, E> {
     Stream<List<String>> shortest = Stream.empty();
     if (!schedule.holds()) {
       var shrinker =
-          new Shrinker(subject, schedule.violations.getFirst(), steps, unused -> true)
-              .until(isOver);
+          new Shrinker(subject, schedule.violations.getFirst(), steps, _ -> true).until(isOver);
       shortest =
           phases.stream()
               .map(phase -> {
@@ -153,8 +152,8 @@ public final class Sampler<S, E> {
     var withoutSome =
         cuts.stream().map(cut -> Shrinker.follow(subject, cut.apply(steps), this::isViolated));
     return Stream.concat(Stream.concat(first, shortest), withoutSome)
-        .peek(unused -> subject.end())
-        .takeWhile(unused -> !isOver.getAsBoolean())
+        .peek(_ -> subject.end())
+        .takeWhile(_ -> !isOver.getAsBoolean())
         .filter(it -> it.size() < steps.size())
         .distinct()
         .map(rest -> replayer.observe(() -> Shrinker.follow(subject, rest, () -> false)))

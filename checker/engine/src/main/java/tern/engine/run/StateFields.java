@@ -56,7 +56,7 @@ final class StateFields {
     }
     var byKind = new TreeMap<String, List<Envelope<?>>>();
     for (var mail : world.messages()) {
-      byKind.computeIfAbsent(kindOf(mail.message()), unused -> new ArrayList<>()).add(mail);
+      byKind.computeIfAbsent(kindOf(mail.message()), _ -> new ArrayList<>()).add(mail);
     }
     byKind.forEach((kind, all) -> visitor.accept(kind + " messages", new InFlight(all)));
   }

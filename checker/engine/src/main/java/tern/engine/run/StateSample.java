@@ -53,9 +53,7 @@ final class StateSample<S> {
       StateFields.forEach(
           state,
           (name, value) ->
-              hashes
-                  .computeIfAbsent(name, unused -> new HashSet<>())
-                  .add(StructuralHash.hash(value)));
+              hashes.computeIfAbsent(name, _ -> new HashSet<>()).add(StructuralHash.hash(value)));
     }
     return hashes.entrySet().stream()
         .map(it -> Map.entry(it.getKey(), it.getValue().size()))

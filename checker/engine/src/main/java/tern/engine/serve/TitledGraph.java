@@ -176,8 +176,8 @@ final class TitledGraph<S, N, M, E> {
     values.add(parts.budgets());
     values.add(stepViolations);
     var key = IntBuffer.allocate(values.size());
-    values.forEach(it -> key.put(partNumbers.computeIfAbsent(it, unused -> partNumbers.size())));
-    return vertices.computeIfAbsent(key.flip(), unused -> new Vertex(parts, stepViolations));
+    values.forEach(it -> key.put(partNumbers.computeIfAbsent(it, _ -> partNumbers.size())));
+    return vertices.computeIfAbsent(key.flip(), _ -> new Vertex(parts, stepViolations));
   }
 
   NodeSystem<S, N, M, E> protocol() {

@@ -262,7 +262,7 @@ public final class Shrinker {
     // The first search is small: it uses only fair steps, and the schedule's own steps and budget.
     var ownSteps = Set.copyOf(best);
     search(choice -> choice.owed() || ownSteps.contains(choice.name()), spentBudget(), maxStates);
-    return search(/* allowed= */ unused -> true, /* budget= */ null, maxStates);
+    return search(/* allowed= */ _ -> true, /* budget= */ null, maxStates);
   }
 
   /// Mutates the schedule at random, keeping variants that still violate the property, until many

@@ -104,8 +104,7 @@ public final class Triage {
     spent.merge(name, (long) SHRINKING_COST, Long::sum);
     // First shorten the schedule without regard to the violation's cause. Otherwise, steps might be
     // kept only because they avoid a known cause, and a duplicate would look like a new violation.
-    var shrinker =
-        new Shrinker(subject, name, violation.schedule(), unused -> true).within(maxWork);
+    var shrinker = new Shrinker(subject, name, violation.schedule(), _ -> true).within(maxWork);
     shrinker.drop();
     var needed = shrinker.schedule();
     if (!avoidsKnownCauses.test(needed)

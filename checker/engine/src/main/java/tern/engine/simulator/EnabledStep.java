@@ -107,10 +107,10 @@ record EnabledStep(
   /// Returns the first word of the step's name, or an empty string for a user's step.
   String verb() {
     return switch (event) {
-      case SimulatedStep.Deliver unused -> "Deliver";
-      case SimulatedStep.Timeout unused -> "Timeout";
-      case SimulatedStep.Crash unused -> "Crash";
-      case SimulatedStep.Restart unused -> "Restart";
+      case SimulatedStep.Deliver _ -> "Deliver";
+      case SimulatedStep.Timeout _ -> "Timeout";
+      case SimulatedStep.Crash _ -> "Crash";
+      case SimulatedStep.Restart _ -> "Restart";
       case SimulatedStep.NetworkFault it -> it.fault().action();
       default -> "";
     };

@@ -391,7 +391,7 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
         task instanceof Task<?> submitted && equals(submitted.executor())
             ? submitted
             : withoutResult(task);
-    var unused = own.startIn(0, NANOSECONDS);
+    var _ = own.startIn(0, NANOSECONDS);
   }
 
   private Task<@Nullable Void> withoutResult(Runnable task) {
@@ -500,6 +500,6 @@ final class SimulatedExecutor extends AbstractExecutorService implements Schedul
   @Override
   public void close() {
     shutdown();
-    var unused = awaitTermination(FOREVER, NANOSECONDS); // the inherited method would loop
+    var _ = awaitTermination(FOREVER, NANOSECONDS); // the inherited method would loop
   }
 }

@@ -71,7 +71,7 @@ public final class SimulationChecklists {
   }
 
   void noteScheduled(Class<?> task, Supplier<String> description) {
-    actions.expect(tasks.computeIfAbsent(task, unused -> description.get()));
+    actions.expect(tasks.computeIfAbsent(task, _ -> description.get()));
   }
 
   void noteExpired(Class<?> task) {
@@ -84,7 +84,7 @@ public final class SimulationChecklists {
     var name =
         failureNames.computeIfAbsent(
             List.of(task, thrown.getClass()),
-            unused ->
+            _ ->
                 thrown.getClass().getSimpleName()
                     + ThrowSite.frames(thrown).stream()
                         .findFirst()

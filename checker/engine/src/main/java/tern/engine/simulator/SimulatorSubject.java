@@ -277,7 +277,7 @@ public final class SimulatorSubject<S> extends MutableSubject<S> implements Time
     int from = step.from() == null ? Choice.NO_SENDER : step.from().index;
     int strand =
         step.event() instanceof SimulatedStep.Deliver
-            ? strands.computeIfAbsent(new Channel(from, node), unused -> key)
+            ? strands.computeIfAbsent(new Channel(from, node), _ -> key)
             : key;
     int cost = step.budget() == null ? Move.FREE : step.budget().index;
     boolean isFair = step.due() != null;

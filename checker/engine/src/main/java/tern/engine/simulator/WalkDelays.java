@@ -180,7 +180,7 @@ final class WalkDelays {
     if (thread != null) {
       substitute = null;
       try {
-        var unused = thread.join(GRACE);
+        var _ = thread.join(GRACE);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }

@@ -113,7 +113,7 @@ final class WalkNetwork<M> implements SimulatedNetwork<M> {
   }
 
   private List<Packet<M>> channel(WalkNode from, WalkNode to) {
-    return channels.computeIfAbsent(channelKey(from, to), unused -> new ArrayList<>());
+    return channels.computeIfAbsent(channelKey(from, to), _ -> new ArrayList<>());
   }
 
   /// Returns a number that sorts channels by sender, and then by receiver.

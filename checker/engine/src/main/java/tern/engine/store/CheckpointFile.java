@@ -217,7 +217,7 @@ public final class CheckpointFile implements AutoCloseable {
   /// Returns a stream of the data of all commits, oldest first.
   public DataInputStream readCommits() throws IOException {
     var in = input(channel.position(DATA_OFFSET));
-    var unused = readIdentity(in); // it precedes the first commit
+    var _ = readIdentity(in); // it precedes the first commit
     return in;
   }
 
@@ -297,9 +297,9 @@ public final class CheckpointFile implements AutoCloseable {
   /// Returns the reason for an I/O failure as a short phrase, for an error message.
   public static String reason(IOException e) {
     return switch (e) {
-      case NoSuchFileException unused -> "no such file or directory";
-      case AccessDeniedException unused -> "permission denied";
-      case FileAlreadyExistsException unused -> "the file already exists";
+      case NoSuchFileException _ -> "no such file or directory";
+      case AccessDeniedException _ -> "permission denied";
+      case FileAlreadyExistsException _ -> "the file already exists";
       case FileSystemException f when f.getReason() != null -> String.valueOf(f.getReason());
       default -> e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
     };

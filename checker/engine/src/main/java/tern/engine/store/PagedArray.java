@@ -19,7 +19,7 @@ public final class PagedArray<T> {
   private final Object[] locks = new Object[LOCKS];
 
   public PagedArray() {
-    Arrays.setAll(locks, unused -> new Object());
+    Arrays.setAll(locks, _ -> new Object());
   }
 
   @SuppressWarnings("unchecked")

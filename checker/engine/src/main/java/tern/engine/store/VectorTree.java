@@ -90,7 +90,7 @@ public final class VectorTree {
   /// Replaces the tables, which must be unused, by ones with segments of `segment` slots. Tests
   /// thereby reach the boundaries of segments with a small model.
   public void useSegmentsOf(int segment) {
-    Arrays.setAll(tables, unused -> new PairTable(segment));
+    Arrays.setAll(tables, _ -> new PairTable(segment));
   }
 
   /// Returns the bit of an inner cell in a set of cells.

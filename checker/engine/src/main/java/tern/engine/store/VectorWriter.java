@@ -11,7 +11,7 @@ public final class VectorWriter {
   public VectorWriter(VectorTree tree) {
     this.tree = tree;
     this.pairCaches = new PairCache[tree.innerCells()];
-    Arrays.setAll(pairCaches, unused -> new PairCache(tree));
+    Arrays.setAll(pairCaches, _ -> new PairCache(tree));
   }
 
   /// Compresses a state vector in which some elements have changed, and returns its root pair; see

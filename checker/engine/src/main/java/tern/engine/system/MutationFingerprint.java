@@ -65,7 +65,7 @@ public final class MutationFingerprint {
   /// Returns a hash of the first parts of a simulated message, or 0 if it cannot be read. An inner
   /// object without `equals` may be a node or a callback, whose state is no part of the message.
   public static long ofMessage(Object message) {
-    var unused = readMessage(message); // lets hashCode fill any lazily computed field
+    var _ = readMessage(message); // lets hashCode fill any lazily computed field
     return readMessage(message);
   }
 

@@ -105,7 +105,7 @@ public record Question<S, N>(String name, Kind kind, Scope<S, N> scope) {
           case OfNodes<S, N>(var view) -> new OfNodes<>(seen.apply(view));
           case WhenQuiet<S, N>(var view) -> new WhenQuiet<>(seen.apply(view));
           case OfSteps<S, N>(var start, var allows) -> new OfSteps<>(seen.apply(start), allows);
-          case AtRest<S, N> unused -> new AtRest<>();
+          case AtRest<S, N> _ -> new AtRest<>();
           case OfState<S, N>(var test) -> new OfState<>(test);
           case OfStatePair<S, N>(var test) -> new OfStatePair<>(test);
           case AtEnd<S, N>(var test, var idle) -> new AtEnd<>(test, idle);

@@ -41,12 +41,12 @@ public record Thrown(String property, Throwable exception, String origin) {
   /// or too large, if a class cannot be loaded, or if the JVM has run out of memory.
   public static boolean isViolation(Throwable e) {
     return switch (e) {
-      case InvalidProtocolException unused -> false;
-      case ClosedPackageException unused -> false;
-      case TooLargeException unused -> false;
-      case StackOverflowError unused -> true;
-      case ExceptionInInitializerError unused -> true;
-      case LinkageError unused -> e.getCause() instanceof ExceptionInInitializerError;
+      case InvalidProtocolException _ -> false;
+      case ClosedPackageException _ -> false;
+      case TooLargeException _ -> false;
+      case StackOverflowError _ -> true;
+      case ExceptionInInitializerError _ -> true;
+      case LinkageError _ -> e.getCause() instanceof ExceptionInInitializerError;
       default -> !(e instanceof VirtualMachineError);
     };
   }

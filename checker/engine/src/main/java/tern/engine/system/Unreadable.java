@@ -15,7 +15,7 @@ public final class Unreadable {
   /// Returns the refusal of a value on whose parts Tern has failed. If the value's own `hashCode`
   /// throws, the mistake is the protocol's, and that exception is thrown instead.
   public static RuntimeException failed(Object value, RuntimeException failure) {
-    var unused = value.hashCode();
+    var _ = value.hashCode();
     if (failure instanceof InvalidProtocolException) {
       return failure;
     }

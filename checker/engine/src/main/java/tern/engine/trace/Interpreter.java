@@ -139,7 +139,7 @@ public final class Interpreter<S, N, M, E> {
   private List<Move<N, M, E>> cached(List<?> arguments, Supplier<List<Move<N, M, E>>> call) {
     return cache == null
         ? call.get()
-        : cache.computeIfAbsent(Details.key(arguments), unused -> call.get());
+        : cache.computeIfAbsent(Details.key(arguments), _ -> call.get());
   }
 
   /// Returns the steps from a state. An exception from the protocol goes to the caller.

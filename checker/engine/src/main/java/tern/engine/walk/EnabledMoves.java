@@ -275,7 +275,7 @@ final class EnabledMoves {
   private boolean toldThrows(EnabledMove step) {
     try {
       if (step.tellsAnyOf(cache.nodeCount())) {
-        var unused = step.next(cache, cells);
+        var _ = step.next(cache, cells);
       }
       return false;
     } catch (Throwable e) {

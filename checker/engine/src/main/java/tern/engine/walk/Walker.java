@@ -404,7 +404,7 @@ public final class Walker<S, N, M, E> implements Subject {
   private void arrive(int @Nullable [] before, int[] cells, boolean lists) {
     enabled = new EnabledMoves(shared.walkCache, cells);
     if (lists) {
-      var unused = enabled.steps();
+      var _ = enabled.steps();
     }
     var violations = enabled.violations;
     var evaluator = shared.walkCache.evaluator;

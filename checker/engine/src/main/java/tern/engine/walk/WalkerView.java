@@ -66,7 +66,7 @@ public final class WalkerView {
   /// Computes the shape of each node's value. After each step, this reads only the changed parts.
   public void readNodes() {
     for (int node = 0; node < nodes(); node++) {
-      var unused = node(node);
+      var _ = node(node);
     }
   }
 

@@ -103,8 +103,8 @@ public final class IgnoredDeclarations {
   private boolean isLost(@Nullable Object declaration) {
     return switch (declaration) {
       case Property<?> property -> !checked.contains(property.name());
-      case Fairness<?> unused -> missing.contains(Assumption.FAIRNESS);
-      case Predicate<?> unused -> missing.contains(Assumption.BOUND);
+      case Fairness<?> _ -> missing.contains(Assumption.FAIRNESS);
+      case Predicate<?> _ -> missing.contains(Assumption.BOUND);
       case null, default -> false;
     };
   }

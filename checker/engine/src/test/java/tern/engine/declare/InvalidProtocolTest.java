@@ -38,7 +38,7 @@ class InvalidProtocolTest {
         BOTH_WAYS,
         List.of(),
         (node, value) -> node == 1 && value == 0 ? List.of(move) : List.of(),
-        unused -> List.of());
+        _ -> List.of());
   }
 
   private static TwoNodes causing(Effect<Object> effect) {
@@ -46,7 +46,7 @@ class InvalidProtocolTest {
   }
 
   private static TwoNodes idle(List<Link> links, List<Integer> purse) {
-    return new TwoNodes(links, purse, (node, value) -> List.of(), unused -> List.of());
+    return new TwoNodes(links, purse, (node, value) -> List.of(), _ -> List.of());
   }
 
   private static void assertMistake(String expected, Executable use) {
@@ -103,12 +103,12 @@ class InvalidProtocolTest {
             node + value == 0
                 ? List.of(Move.owed("Ask", 1, List.of(new Effect.Send<>(0, "ask"))))
                 : List.of(),
-        unused -> List.of(Move.owed("Answer", 1, List.of(new Effect.Send<>(0, answer)))));
+        _ -> List.of(Move.owed("Answer", 1, List.of(new Effect.Send<>(0, answer)))));
   }
 
   private static TwoNodes mailing(Effect<Object> effect) {
     var inbox = List.of(Link.inbox(0, Link.Kind.BAG));
-    return new TwoNodes(inbox, List.of(), causing(effect).own(), unused -> List.of());
+    return new TwoNodes(inbox, List.of(), causing(effect).own(), _ -> List.of());
   }
 
   @Test
@@ -150,11 +150,11 @@ class InvalidProtocolTest {
   @Test
   @SuppressWarnings("NullAway") // that is the mistake
   void aNullFromTheProtocolIsRefused() {
-    assertRefused("Machine returns null from steps()", new Machine<>(0, unused -> null));
-    assertRefused("Machine returns null from initial()", new Machine<>(null, unused -> List.of()));
+    assertRefused("Machine returns null from steps()", new Machine<>(0, _ -> null));
+    assertRefused("Machine returns null from initial()", new Machine<>(null, _ -> List.of()));
     assertRefused(
         "in Machine, the step Go has null as its next state",
-        new Machine<>(0, unused -> Machine.go(null)));
+        new Machine<>(0, _ -> Machine.go(null)));
     assertRefused("TwoNodes has a step whose event is null", moving(Move.owed(null, 1, List.of())));
     assertRefused("in TwoNodes, the step Warn sends null", causing(new Effect.Send<>(1, null)));
     assertRefused("TwoNodes returns null from purse()", idle(BOTH_WAYS, null));
@@ -162,7 +162,7 @@ class InvalidProtocolTest {
 
   @Test
   void twoPropertiesMustNotHaveOneName() {
-    var machine = new Machine<>(0, unused -> List.of());
+    var machine = new Machine<>(0, _ -> List.of());
     var expected = "two properties are named Sum";
     Property<Integer> small = always("Sum", n -> n < 9);
     var question = Question.<Integer, Integer>ofState("Sum", Question.Kind.REACH, n -> n == 0);

@@ -49,7 +49,7 @@ class InterpretersProperties {
               Question.Kind.INVARIANT,
               new Question.AtEnd<>(it -> false, IdleSteps.NONE)));
   private static final Outline<Integer, Bit, Integer> OUTLINE =
-      new Outline<>(String::valueOf, unused -> "", String::valueOf, String::valueOf);
+      new Outline<>(String::valueOf, _ -> "", String::valueOf, String::valueOf);
 
   /// A system as one interpreter sees it.
   ///

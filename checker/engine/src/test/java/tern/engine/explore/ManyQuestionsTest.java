@@ -70,8 +70,7 @@ class ManyQuestionsTest {
   }
 
   private static StateGraph<List<Integer>, Integer> explore(CheckpointFile file, Limits limits) {
-    var checkpoints =
-        new Checkpoints<>(file, TextEncoding.COUNTERS, Duration.ofDays(1), unused -> {});
+    var checkpoints = new Checkpoints<>(file, TextEncoding.COUNTERS, Duration.ofDays(1), _ -> {});
     return new Explorer(1).explore(SYSTEM, QUESTIONS, limits, ExploreProgress.NONE, checkpoints);
   }
 
@@ -80,8 +79,7 @@ class ManyQuestionsTest {
     var questions = QUESTIONS.stream().filter(Question::isOfStates).toList();
     var graph = explore(questions);
     var outline =
-        new Outline<Integer, Void, Integer>(
-            String::valueOf, unused -> "", unused -> "", String::valueOf);
+        new Outline<Integer, Void, Integer>(String::valueOf, _ -> "", _ -> "", String::valueOf);
     assertEquals(
         IntStream.range(0, questions.size())
             .filter(i -> !graph.isTrue(i, StateGraph.INITIAL))

@@ -87,7 +87,7 @@ public record RandomSystem(long seed, int count, List<Link> links, boolean varie
 
   @Override
   public List<Integer> nodes() {
-    return IntStream.range(0, count).mapToObj(unused -> 0).toList();
+    return IntStream.range(0, count).mapToObj(_ -> 0).toList();
   }
 
   @Override

@@ -384,7 +384,7 @@ class PitfallsTest {
   @Test
   void aFuzzerRefusesAPropertyThatItsSchedulesWouldIgnore() {
     var fuzz = Fuzz.of(new Undeclared());
-    var unused = fuzz.sampler();
+    var _ = fuzz.sampler();
     assertRefuses(
         "a property or a skip is added after Schedules.of", () -> fuzz.always("Late", n -> false));
   }

@@ -170,16 +170,15 @@ class LivenessGraphTest {
     int states = 200_000;
     var line = new Line(states);
     var graph = new Explorer(2).explore(line, List.of(), Limits.NONE, ExploreProgress.NONE);
-    var demands =
-        new LivenessProblem<Integer, Integer>(List.of(), unused -> List.of(), step -> step);
-    var rest = Liveness.check(graph, demands, unused -> true).orElseThrow().rest();
+    var demands = new LivenessProblem<Integer, Integer>(List.of(), _ -> List.of(), step -> step);
+    var rest = Liveness.check(graph, demands, _ -> true).orElseThrow().rest();
     assertEquals(states + 1, rest.canRest());
   }
 
   @Test
   void theCheckCanBeCancelled() {
     var graph = SmallGraph.of("0-1>1");
-    assertTrue(Liveness.check(graph.explore(), graph.demands(), unused -> false).isEmpty());
+    assertTrue(Liveness.check(graph.explore(), graph.demands(), _ -> false).isEmpty());
   }
 
   @Test
@@ -189,7 +188,6 @@ class LivenessGraphTest {
     var part = new Explorer(1).explore(graph, List.of(), limits, ExploreProgress.NONE);
     assertFalse(part.complete());
     assertThrows(
-        IllegalArgumentException.class,
-        () -> Liveness.check(part, graph.demands(), unused -> true));
+        IllegalArgumentException.class, () -> Liveness.check(part, graph.demands(), _ -> true));
   }
 }

@@ -75,8 +75,7 @@ record SmallGraph(
   SmallGraph with(Map<String, List<Integer>> statesOfTasks) {
     var byState = new TreeMap<Integer, List<String>>();
     statesOfTasks.forEach((task, states) ->
-        states.forEach(
-            state -> byState.computeIfAbsent(state, unused -> new ArrayList<>()).add(task)));
+        states.forEach(state -> byState.computeIfAbsent(state, _ -> new ArrayList<>()).add(task)));
     return new SmallGraph(edges, byState, quiet, dead, assumed);
   }
 
@@ -165,7 +164,7 @@ record SmallGraph(
   }
 
   Liveness<Integer, Edge> check() {
-    return Liveness.check(explore(), demands(), unused -> true).orElseThrow();
+    return Liveness.check(explore(), demands(), _ -> true).orElseThrow();
   }
 
   TerminationResult<Integer, Edge> ends(String property) {

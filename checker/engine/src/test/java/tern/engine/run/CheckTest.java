@@ -110,13 +110,13 @@ class CheckTest {
   void questionsAreReportedAfterProperties() {
     var staysDark =
         new Question.OfSteps<List<Boolean>, Boolean>(
-            new Question.View<>(on -> on, unused -> true),
+            new Question.View<>(on -> on, _ -> true),
             (before, after) -> after.get(1).equals(false));
     List<Question<List<Boolean>, Boolean>> questions =
         List.of(
             new Question<>("AllOff", Question.Kind.INVARIANT, new Question.OfNode<>(on -> !on)),
             new Question<>("SomeOn", Question.Kind.REACH, new Question.OfNode<>(on -> on)),
-            new Question<>("Never", Question.Kind.REACH, new Question.OfNode<>(unused -> false)),
+            new Question<>("Never", Question.Kind.REACH, new Question.OfNode<>(_ -> false)),
             new Question<>("StaysDark", Question.Kind.STEP, staysDark));
     var result =
         Check.of(
@@ -208,7 +208,7 @@ class CheckTest {
 
   @Test
   void aCheckWithoutPropertiesDoesNotPass() {
-    var result = Check.of(new Steps<>(0, unused -> List.of(1))).run();
+    var result = Check.of(new Steps<>(0, _ -> List.of(1))).run();
     assertEquals(Verdict.NOT_DECIDED, result.verdict());
     var error = assertThrows(AssertionError.class, result::requireHolds);
     assertTrue(String.valueOf(error.getMessage()).contains("no property was checked"));
@@ -216,9 +216,9 @@ class CheckTest {
 
   @Test
   void valuesComparedByIdentityAreRefused() {
-    var machine = new Steps<>(0, unused -> List.of(1));
+    var machine = new Steps<>(0, _ -> List.of(1));
     assertTrue(Check.of(machine).skip("no-property").run().holds());
-    var fresh = new Steps<Object>("begin", unused -> List.of(new Object()));
+    var fresh = new Steps<Object>("begin", _ -> List.of(new Object()));
     var error = assertThrows(IllegalArgumentException.class, () -> Check.of(fresh));
     assertEquals(
         "Steps returns a state, message or event that is compared by identity, in the initial state;"

@@ -107,7 +107,7 @@ final class SamplerTest {
     assertNotSame(new JqwikSummary().copyOf(sampler), run.copyOf(sampler));
     var candidates =
         sampler.shorterCheapestFirst(fuzz.follow(List.of("Up", "Down", "Up", "Up")), run::isClosed);
-    assertEquals(1, candidates.peek(unused -> run.close()).toList().size());
+    assertEquals(1, candidates.peek(_ -> run.close()).toList().size());
   }
 
   @ParameterizedTest

@@ -131,7 +131,7 @@ final class SimulatedExecutorTest {
   /// Runs a program on the JDK's pool. The pool has no thread, and this method runs the head of its
   /// queue without waiting for the delay.
   private static List<String> onTheJdk(long seed) {
-    var pool = new ScheduledThreadPoolExecutor(1, unused -> null);
+    var pool = new ScheduledThreadPoolExecutor(1, _ -> null);
     var now = new long[1];
     var program = new Program(seed, pool, () -> now[0]);
     for (var head = pool.getQueue().peek(); head != null; head = pool.getQueue().peek()) {

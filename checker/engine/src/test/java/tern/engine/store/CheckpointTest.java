@@ -243,7 +243,7 @@ class CheckpointTest {
   @SuppressWarnings("try") // the file is only held open
   void twoRunsDoNotShareAFile() {
     save(100);
-    try (var unused = CheckpointFile.open(file())) {
+    try (var _ = CheckpointFile.open(file())) {
       var e = assertThrows(CheckpointException.class, this::resume);
       assertEquals(file() + " is in use by another run", e.getMessage());
     }

@@ -20,7 +20,7 @@ import tern.engine.system.Outline;
 /// Compares the fuzzer with the explorer on random systems.
 class WalkerTest {
   private static final Outline<Integer, RandomSystem.Bit, Integer> OUTLINE =
-      new Outline<>(String::valueOf, unused -> "", String::valueOf, String::valueOf);
+      new Outline<>(String::valueOf, _ -> "", String::valueOf, String::valueOf);
 
   @Test
   void aWalkerHasTheStatesAndStepsOfTheExplorer() {

@@ -113,7 +113,7 @@ public final class ByName<S, E> implements Translation<S, E> {
   }
 
   private ByName(Mode mode) {
-    this(mode, new ConcurrentHashMap<>(), /* observer= */ unused -> {});
+    this(mode, new ConcurrentHashMap<>(), /* observer= */ _ -> {});
   }
 
   private ByName(Mode mode, Map<Class<?>, RecordLayout> layouts, Consumer<Object> observer) {
@@ -131,7 +131,7 @@ public final class ByName<S, E> implements Translation<S, E> {
   /// Returns a translation that accepts every value, and adds the layouts that it infers to
   /// `layouts`.
   static ByName<Object, Object> totalInferring(Map<Class<?>, RecordLayout> layouts) {
-    return new ByName<>(Mode.TOTAL_INFERRING, layouts, /* observer= */ unused -> {});
+    return new ByName<>(Mode.TOTAL_INFERRING, layouts, /* observer= */ _ -> {});
   }
 
   /// Returns a translation that accepts every value, for traces. Null becomes `[null |-> TRUE]`.

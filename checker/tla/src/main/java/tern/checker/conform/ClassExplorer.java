@@ -125,7 +125,7 @@ final class ClassExplorer<S, E> implements GraphListener {
 
   /// Completes the comparison, given the verdict with which TLC ended.
   Result<S, E> finish(Verdict verdict) {
-    if (conformance == null && verdict instanceof Verdict.Failed(var fault, var unused)) {
+    if (conformance == null && verdict instanceof Verdict.Failed(var fault, var _)) {
       throw new TlcException(fault, /* state= */ null);
     }
     if (conformance == null && verdict instanceof Verdict.Cancelled) {

@@ -132,7 +132,7 @@ final class ComparedGraph<S, E> {
     var facts = answers.take(number, state);
     var steps = facts.steps();
     var truths = facts.truths();
-    var unused = side.search.expand(number);
+    var _ = side.search.expand(number);
     var within = steps.stream().filter(SpecStep::withinConstraints).map(SpecStep::step).toList();
     var theirs = new Expansion(state, truths, within);
     side.expect(theirs);

@@ -61,15 +61,15 @@ public record ComparisonResult(
   public long states() {
     return switch (graphs) {
       case Outcome.Equal(var certificate) -> certificate.states();
-      case Outcome.Different(var unused, int states) -> states;
+      case Outcome.Different(var _, int states) -> states;
       case Outcome.Unfinished(int states) -> states;
-      case Outcome.Alone unused -> 0;
+      case Outcome.Alone _ -> 0;
     };
   }
 
   /// Returns the lines that describe the first difference; empty if none was found.
   public List<String> difference() {
-    return graphs instanceof Outcome.Different(var mismatch, var unused)
+    return graphs instanceof Outcome.Different(var mismatch, var _)
         ? Stream.concat(describe(mismatch).stream(), hints.stream().map(Plain::of)).toList()
         : List.of();
   }
@@ -95,7 +95,7 @@ public record ComparisonResult(
   /// [#text].
   public List<String> conclusion(String sides) {
     var summary =
-        graphs instanceof Outcome.Different(var mismatch, var unused)
+        graphs instanceof Outcome.Different(var mismatch, var _)
             ? Stream.of("✗ " + Plain.of(MismatchLine.of(mismatch, Unmatched.NONE)))
             : Stream.<String>empty();
     return Stream.concat(summary, text(sides).lines()).toList();

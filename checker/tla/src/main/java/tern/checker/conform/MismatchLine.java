@@ -26,7 +26,7 @@ public final class MismatchLine {
       case Mismatch.Beginning it ->
           "The initial states differ"
               + (it.differences().isEmpty() ? "" : ": " + first(it.differences()));
-      case Mismatch.Steps(var path, var unused, var extra) ->
+      case Mismatch.Steps(var path, var _, var extra) ->
           ofStep(path.size() + 1, extra.getFirst(), unmatched);
       case Mismatch.Truth it ->
           "%s, %s is %s in the spec, and %s in the class"

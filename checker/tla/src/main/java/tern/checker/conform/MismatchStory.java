@@ -52,16 +52,16 @@ public final class MismatchStory {
     switch (mismatch) {
       case Mismatch.Beginning beginning -> report.addBeginning(beginning);
       case Mismatch.Violation violation -> report.addViolation(violation);
-      case Mismatch.Steps(var path, var unused, var extra) -> {
+      case Mismatch.Steps(var path, var _, var extra) -> {
         report.addPath(start, path);
         extra.forEach(report::addExtraStep);
       }
-      case Mismatch.Truth(var path, var unused, var predicate, var spec, var kernel) -> {
+      case Mismatch.Truth(var path, var _, var predicate, var spec, var kernel) -> {
         report.addPath(start, path);
         report.lines.add(
             "%s is %s in the spec and %s in the %s.".formatted(predicate, spec, kernel, javaSide));
       }
-      case Mismatch.Unevaluated(var path, var unused, var problem) -> {
+      case Mismatch.Unevaluated(var path, var _, var problem) -> {
         report.addPath(start, path);
         report.lines.add("TLC cannot evaluate the spec in this state:");
         problem.lines().forEach(line -> report.lines.add("  " + line.strip()));

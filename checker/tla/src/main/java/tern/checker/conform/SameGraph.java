@@ -135,7 +135,7 @@ public final class SameGraph<S, E> {
     }
     return switch (result.outcome()) {
       case Outcome.Equal(var certificate) -> certificate;
-      case Outcome.Different unused ->
+      case Outcome.Different _ ->
           throw new AssertionError(saveAndDescribe(result, comparison.properties, sides));
       default ->
           throw new IllegalStateException(

@@ -65,7 +65,7 @@ public final class SpecComparison<S, E> {
       ComparisonOptions options,
       Mapping<S, E> mapping,
       List<Property<S>> required) {
-    var unused = Check.of(protocol); // throws if the protocol is not pure
+    var _ = Check.of(protocol); // throws if the protocol is not pure
     this.protocol = protocol;
     this.module = module;
     this.library = options.library();
@@ -80,7 +80,7 @@ public final class SpecComparison<S, E> {
   /// Throws an [IllegalArgumentException] if a state has no TLA+ value, so that a caller can fail
   /// before it explores the protocol.
   public void requireTranslatable(S state) {
-    var unused = new ClassTranslation<>(mapping).state(state);
+    var _ = new ClassTranslation<>(mapping).state(state);
   }
 
   /// Returns the advice for a comparison that has reached a limit.
@@ -200,7 +200,7 @@ public final class SpecComparison<S, E> {
       var timer = new CompletableFuture<Boolean>();
       var spec = input.spec(entries);
       try (var run = TlcRun.start(tlc, spec, listener, entries.checksDeadlock())) {
-        var unused =
+        var _ =
             timer
                 .completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS)
                 .thenRun(run::cancel);
@@ -228,9 +228,9 @@ public final class SpecComparison<S, E> {
       case Verdict.TemporalViolated(var names, var behaviour) ->
           new Mismatch.Violation(names, behaviour);
       case Verdict.Deadlock(var behaviour) -> new Mismatch.Violation(List.of(), behaviour);
-      case Verdict.Holds unused -> null;
-      case Verdict.Failed unused -> null;
-      case Verdict.Cancelled unused -> null;
+      case Verdict.Holds _ -> null;
+      case Verdict.Failed _ -> null;
+      case Verdict.Cancelled _ -> null;
     };
   }
 }

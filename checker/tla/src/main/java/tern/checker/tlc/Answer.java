@@ -23,7 +23,7 @@ public final class Answer<T> {
   /// Waits for a limited time, and returns whether the result has arrived without a fault.
   boolean succeedsWithin(Duration time) {
     try {
-      var unused = bytes.get(time.toNanos(), TimeUnit.NANOSECONDS);
+      var _ = bytes.get(time.toNanos(), TimeUnit.NANOSECONDS);
       return true;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -28,8 +28,7 @@ public final class FailingParts {
   /// that is false in a state. Empty if TLC cannot tell in time.
   public synchronized Optional<String> find(String invariant, Value state) {
     return known.computeIfAbsent(
-        Map.entry(invariant, state),
-        unused -> hasEndedTlc ? Optional.empty() : ask(invariant, state));
+        Map.entry(invariant, state), _ -> hasEndedTlc ? Optional.empty() : ask(invariant, state));
   }
 
   private Optional<String> ask(String invariant, Value state) {

@@ -50,7 +50,7 @@ public final class TlcPool implements AutoCloseable {
 
   /// Starts TLC with one worker in a pooled JVM, and streams the state graph to `graph`.
   public TlcRun start(TlcSpec spec, GraphListener graph) {
-    return startPooled(spec, TlcOptions.workers(1), unused -> {}, graph);
+    return startPooled(spec, TlcOptions.workers(1), _ -> {}, graph);
   }
 
   /// Starts TLC with one worker in a pooled JVM, whose heap is sized for a model with `states`
@@ -60,7 +60,7 @@ public final class TlcPool implements AutoCloseable {
   public TlcRun startSized(TlcSpec spec, long states, @Nullable GraphListener graph) {
     var options =
         new TlcOptions(/* workers= */ 1, /* deadlocks= */ false, JvmOptions.heapFor(states));
-    return startPooled(spec, options, unused -> {}, graph);
+    return startPooled(spec, options, _ -> {}, graph);
   }
 
   private TlcRun startPooled(

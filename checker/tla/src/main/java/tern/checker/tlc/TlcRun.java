@@ -66,7 +66,7 @@ public final class TlcRun implements AutoCloseable {
     var options = new TlcOptions(/* workers= */ 1, deadlocks, JvmOptions.DEFAULT_HEAP);
     ChildProcess child =
         ChildProcess.start(jar, spec, JvmOptions.ofLongRun(options.workers(), options.megabytes()));
-    return startIn(child, ChildProcess::close, spec, options, unused -> {}, graph);
+    return startIn(child, ChildProcess::close, spec, options, _ -> {}, graph);
   }
 
   /// Starts TLC in a child JVM whose working directory already holds the spec's configuration. When
@@ -89,7 +89,7 @@ public final class TlcRun implements AutoCloseable {
 
   /// Runs TLC to completion and returns its result.
   public static TlcResult run(TlcJar jar, TlcSpec spec, TlcOptions options) {
-    try (TlcRun run = start(jar, spec, options, unused -> {})) {
+    try (TlcRun run = start(jar, spec, options, _ -> {})) {
       return run.await();
     }
   }

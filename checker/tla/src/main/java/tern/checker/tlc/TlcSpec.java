@@ -39,7 +39,7 @@ public record TlcSpec(Path module, String config, List<Path> library) {
   @Internal
   public static List<Path> libraryJars(Path module, List<Path> library) {
     var jars = checkedLibrary(library).stream().filter(Files::isRegularFile).toList();
-    var unused = checkedModule(module);
+    var _ = checkedModule(module);
     return jars;
   }
 

@@ -14,8 +14,8 @@ final class ValueText {
 
   private static void write(Value value, StringBuilder text) {
     switch (value) {
-      case Bool unused -> text.append(value);
-      case Int unused -> text.append(value);
+      case Bool _ -> text.append(value);
+      case Int _ -> text.append(value);
       case Str string -> quote(string.text(), text);
       case SetOf set -> writeElements(set.elements(), text.append('{')).append('}');
       case Tuple tuple -> writeElements(tuple.elements(), text.append("<<")).append(">>");

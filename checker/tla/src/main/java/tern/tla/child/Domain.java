@@ -43,7 +43,7 @@ final class Domain {
     if (RECORDS.size() >= MAX_RECORDS) {
       RECORDS.clear();
     }
-    return RECORDS.computeIfAbsent(List.of(fields), unused -> new Domain(keys));
+    return RECORDS.computeIfAbsent(List.of(fields), _ -> new Domain(keys));
   }
 
   private Domain(Value[] keys) {

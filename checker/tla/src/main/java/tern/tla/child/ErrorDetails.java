@@ -72,7 +72,7 @@ record ErrorDetails(ITool tool) {
 
   private Optional<Fault> faultOf(Function<ITool, ?> evaluation) {
     try {
-      Object unused = evaluation.apply(tool);
+      var _ = evaluation.apply(tool);
       return Optional.empty();
     } catch (RuntimeException | StackOverflowError failure) {
       return Optional.of(TlcErrors.evaluating(failure, TlcErrors.stackOf(tool, evaluation)));

@@ -18,7 +18,7 @@ final class ExternalTlcRecorder implements InvocationHandler {
       Object recorder =
           Proxy.newProxyInstance(
               type.getClassLoader(), new Class<?>[] {type}, new ExternalTlcRecorder());
-      Object unused = MP.class.getMethod("setRecorder", type).invoke(null, recorder);
+      var _ = MP.class.getMethod("setRecorder", type).invoke(null, recorder);
     } catch (ReflectiveOperationException failure) {
       throw new LinkageError("a message recorder (" + failure + ")", failure);
     }

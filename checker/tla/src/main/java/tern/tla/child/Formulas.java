@@ -100,7 +100,7 @@ final class Formulas {
       return false;
     }
     return switch (node) {
-      case OpArgNode unused -> true;
+      case OpArgNode _ -> true;
       case LetInNode let -> callsAction(let.getBody());
       case OpApplNode call when CONNECTIVES.contains(SpecTree.opcode(call)) ->
           Stream.of(call.getArgs()).anyMatch(Formulas::callsAction);

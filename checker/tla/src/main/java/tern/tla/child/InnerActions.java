@@ -86,7 +86,7 @@ final class InnerActions {
   private List<List<Chain>> chains(Steps steps) {
     Piece piece = steps.piece();
     List<List<Chain>> chains = new ArrayList<>();
-    steps.successors().forEach(unused -> chains.add(new ArrayList<>()));
+    steps.successors().forEach(_ -> chains.add(new ArrayList<>()));
     boolean search = needsSearch(piece);
     if (search || addsToOuter(piece)) {
       Branches branches =

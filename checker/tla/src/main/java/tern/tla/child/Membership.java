@@ -97,8 +97,7 @@ record Membership(String path, Value value, Consumer<PartLine> addNames) {
       case LazyValue argument -> inParts(argument.expr, scope.with(argument.con));
       case OpDefNode operator when operator.getBody() != null ->
           inParts(operator.getBody(), scope.inside(operator, call));
-      case OpValue unused
-          when named != null && named.getSource().getName().toString().equals("Seq") ->
+      case OpValue _ when named != null && named.getSource().getName().toString().equals("Seq") ->
           inEntries(call.getArgs()[0], scope);
       // TLC has computed a constant in advance. A value from the configuration is always listed.
       case Value known when named != null && named.getArity() == 0 && !PartScope.isListed(known) ->

@@ -60,7 +60,7 @@ final class ModuleFinder extends SimpleFilenameToStream {
     Optional<String> text = Optional.empty();
     if (!file.exists()) {
       text = ProofLibraries.standIn(module, other -> resolve(other, /* isModule= */ true).exists());
-      text.ifPresent(unused -> standIns.add(module));
+      text.ifPresent(_ -> standIns.add(module));
     } else if (file.isFile() && file.canRead()) {
       byte[] bytes = Files.readAllBytes(file.toPath());
       String decoded = TextFiles.decode(bytes);

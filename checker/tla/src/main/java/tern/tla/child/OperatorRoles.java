@@ -146,7 +146,7 @@ final class OperatorRoles {
       callee(call)
           .ifPresent(operator ->
               writtenNames
-                  .computeIfAbsent(operator.getName().toString(), unused -> new HashSet<>())
+                  .computeIfAbsent(operator.getName().toString(), _ -> new HashSet<>())
                   .add(Call.writtenName(operator, call)));
     }
   }
@@ -164,7 +164,7 @@ final class OperatorRoles {
   private void note(
       Map<OpDefNode, Set<OpDefNode>> users, OpDefNode user, List<SemanticNode> calls) {
     for (OpDefNode it : callees(calls)) {
-      users.computeIfAbsent(it.getSource(), unused -> new HashSet<>()).add(user.getSource());
+      users.computeIfAbsent(it.getSource(), _ -> new HashSet<>()).add(user.getSource());
     }
   }
 

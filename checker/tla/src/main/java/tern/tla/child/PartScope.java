@@ -89,7 +89,7 @@ record PartScope(ITool tool, TLCState state, Context bound, Map<SymbolNode, Sema
   /// the name stands for something that is no value.
   boolean evaluates(SemanticNode expression, SymbolNode name) {
     try {
-      var unused = with(bound.cons(name, new Object())).value(expression);
+      var _ = with(bound.cons(name, new Object())).value(expression);
       return false;
     } catch (RuntimeException ignored) {
       return true;

@@ -148,7 +148,7 @@ final class RemarkFinder {
           .filter(it -> !local.contains(it.getSource()))
           .filter(it -> overrides.has(it) && usesDefinition(it, overrides))
           .map(it -> it.getSource().getName().toString())
-          .ifPresent(name -> uses.computeIfAbsent(name, unused -> new ArrayList<>()).add(node));
+          .ifPresent(name -> uses.computeIfAbsent(name, _ -> new ArrayList<>()).add(node));
     }
     uses.forEach((operator, nodes) ->
         addAtFirst(

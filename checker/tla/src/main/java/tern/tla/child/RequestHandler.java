@@ -87,7 +87,7 @@ final class RequestHandler {
     spec = new LoadedSpec(tool); // the actions depend on the constants
     innerActions.clear();
     properties.clear();
-    var unused = Assumptions.require(tool);
+    var _ = Assumptions.require(tool);
     spec.writeSignature(out);
   }
 

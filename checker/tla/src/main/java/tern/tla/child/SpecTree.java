@@ -64,7 +64,7 @@ final class SpecTree {
 
   private void note(OpApplNode call) {
     calls.add(call);
-    byOpcode.computeIfAbsent(opcode(call), unused -> new ArrayList<>()).add(call);
+    byOpcode.computeIfAbsent(opcode(call), _ -> new ArrayList<>()).add(call);
     var arguments = call.getArgs();
     if (definition(call.getOperator()) instanceof OpDefNode operator
         && operator.getBody() != null) {
@@ -75,7 +75,7 @@ final class SpecTree {
   }
 
   private void pass(SymbolNode name, SemanticNode value) {
-    passed.computeIfAbsent(name, unused -> new ArrayList<>()).add(value);
+    passed.computeIfAbsent(name, _ -> new ArrayList<>()).add(value);
   }
 
   /// Returns the code of a built-in operator, or [#NOT_BUILT_IN].

@@ -62,7 +62,7 @@ record TemporalConstants(ITool tool) {
       case OpDefNode operator when !operator.getInRecursive() -> {
         for (var argument : call.getArgs()) {
           if (isConstant(argument, bound)) {
-            var unused = tool.eval(argument, bound, TLCState.Empty);
+            var _ = tool.eval(argument, bound, TLCState.Empty);
           }
         }
         visit(operator.getBody(), Formulas.inCall(tool, operator, call, bound));

@@ -46,7 +46,7 @@ final class TlcErrors {
     String message = message(failure);
     Kind kind =
         switch (failure) {
-          case OutOfMemoryError unused -> Kind.SYSTEM;
+          case OutOfMemoryError _ -> Kind.SYSTEM;
           default -> isAssertion(code(failure)) ? Kind.ASSERTION : Kind.EVALUATION;
         };
     List<Spot> places = spots.isEmpty() ? spots(message) : spots;
@@ -78,7 +78,7 @@ final class TlcErrors {
   static List<Spot> stackOf(ITool tool, Function<ITool, ?> failing) {
     CallStackTool recorder = new CallStackTool(tool);
     try {
-      Object unused = failing.apply(recorder);
+      var _ = failing.apply(recorder);
       return List.of();
     } catch (FingerprintException failure) { // knows only where the misused value comes from
       return spots(failure.getTrace());
@@ -142,9 +142,9 @@ final class TlcErrors {
     String message = failure.getMessage();
     return switch (failure) {
       case FingerprintException wrapper -> message(wrapper.getRootCause());
-      case StackOverflowError unused ->
+      case StackOverflowError _ ->
           "stack overflow while evaluating the spec: a recursion is too deep or does not end";
-      case OutOfMemoryError unused -> "out of memory";
+      case OutOfMemoryError _ -> "out of memory";
       default ->
           message == null || message.isBlank() ? failure.toString() : simplify(message.strip());
     };

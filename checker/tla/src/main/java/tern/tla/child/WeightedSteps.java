@@ -84,8 +84,7 @@ final class WeightedSteps {
       bias.end();
     }
     if (offer(actions, from, judge) == Answer.CUT_OFF) {
-      var unused =
-          offer(actions, from, judge.andThen(it -> it == Answer.CUT_OFF ? Answer.REFUSED : it));
+      var _ = offer(actions, from, judge.andThen(it -> it == Answer.CUT_OFF ? Answer.REFUSED : it));
     }
   }
 

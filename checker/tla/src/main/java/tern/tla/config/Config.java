@@ -189,12 +189,12 @@ public record Config(
   /// Whether a value can be written directly in a `.cfg` file.
   private static boolean isPlain(Value value) {
     return switch (value) {
-      case Bool unused -> true;
-      case Int unused -> true;
-      case Str unused -> true;
+      case Bool _ -> true;
+      case Int _ -> true;
+      case Str _ -> true;
       case SetOf set -> set.elements().stream().allMatch(Config::isPlain);
-      case Tuple unused -> false;
-      case Fn unused -> false;
+      case Tuple _ -> false;
+      case Fn _ -> false;
     };
   }
 
@@ -222,13 +222,13 @@ public record Config(
 
   private static String type(Value value) {
     return switch (value) {
-      case Bool unused -> "a boolean";
-      case Int unused -> "a number";
-      case Str unused -> "a string";
+      case Bool _ -> "a boolean";
+      case Int _ -> "a number";
+      case Str _ -> "a string";
       case SetOf set when set.size() == 0 -> "a set";
       case SetOf set -> "a set containing " + type(set.elements().getFirst());
-      case Tuple unused -> "a function";
-      case Fn unused -> "a function";
+      case Tuple _ -> "a function";
+      case Fn _ -> "a function";
     };
   }
 }

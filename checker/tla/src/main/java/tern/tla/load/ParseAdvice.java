@@ -35,7 +35,7 @@ public final class ParseAdvice {
       TlcException failure, Path module, ConfigFile config, TlcJar tlc) {
     var fault = new ValueModules(config).translate(failure.fault());
     if (fault.kind() == Fault.Kind.PARSE) {
-      var unused = TextFiles.requireText(module.toString(), TextFiles.decode(bytes(module)));
+      var _ = TextFiles.requireText(module.toString(), TextFiles.decode(bytes(module)));
     }
     var advised =
         forUnicode(fault)

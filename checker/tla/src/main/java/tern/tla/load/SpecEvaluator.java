@@ -59,7 +59,7 @@ public final class SpecEvaluator implements AutoCloseable {
   /// @param library the directories and jars that hold further modules
   public static SpecEvaluator of(
       Path module, @Nullable Path config, List<Path> library, TlcJar tlc) {
-    var unused = new TlcSpec(module, "", library); // throws if one of the files is missing
+    var _ = new TlcSpec(module, "", library); // throws if one of the files is missing
     var file = config == null ? ConfigFiles.beside(module) : config;
     if (config == null && !Files.exists(file)) {
       throw new UserError(
@@ -242,7 +242,7 @@ public final class SpecEvaluator implements AutoCloseable {
   @Override
   public synchronized void close() {
     if (running != null) {
-      var unused = remarks(); // keeps them
+      var _ = remarks(); // keeps them
       running.service().close();
       running.input().close();
       running = null;

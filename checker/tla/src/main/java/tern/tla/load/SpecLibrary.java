@@ -97,7 +97,7 @@ public record SpecLibrary(List<Path> places, List<String> notes, @Nullable Path 
   private static boolean needsNewerTlc(String file, ClassLoader loader) {
     try {
       var name = file.substring(0, file.lastIndexOf('.')).replace('/', '.');
-      var unused = loader.loadClass(name).getDeclaredMethods(); // links the class
+      var _ = loader.loadClass(name).getDeclaredMethods(); // links the class
       return false;
     } catch (ClassNotFoundException | LinkageError e) {
       // Another missing class may be optional. If it is not, TLC reports it.

@@ -74,7 +74,7 @@ public final class TemporalCheck implements AutoCloseable {
   public TemporalCheck(SpecEvaluator spec, List<String> properties, Duration time) {
     this.spec = spec;
     this.properties = List.copyOf(properties);
-    var unused = over.completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS);
+    var _ = over.completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS);
     Thread.ofPlatform().daemon().name("tlc-properties").start(this::checkAll);
   }
 
@@ -162,7 +162,7 @@ public final class TemporalCheck implements AutoCloseable {
 
   private static Answer answer(TlcResult result) {
     return switch (result.verdict()) {
-      case Verdict.Holds unused -> new Answer.Holds();
+      case Verdict.Holds _ -> new Answer.Holds();
       case Verdict.InvariantViolated it -> new Answer.Violated(it.behaviour());
       case Verdict.StepPropertyViolated it -> new Answer.Violated(it.behaviour());
       case Verdict.TemporalViolated it -> new Answer.Violated(it.behaviour());

@@ -99,7 +99,7 @@ final class ValueModules {
       values.add(call(i, parameters) + " == " + assignments.get(i).valueText(it -> PREFIX + it));
       root.add(OPERATOR + i + " == " + VALUES + "!" + call(i, arguments.toList()));
     }
-    var unused = write(directory, VALUES, values);
+    var _ = write(directory, VALUES, values);
     return write(directory, SpecLocation.GENERATED_ROOT + name, root);
   }
 

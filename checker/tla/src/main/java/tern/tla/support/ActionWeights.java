@@ -29,7 +29,7 @@ public final class ActionWeights {
   public double of(String action) {
     return weights.computeIfAbsent(
         action,
-        unused -> switchesOff.getAsBoolean() ? OFF : StrictMath.pow(spread, random.nextDouble()));
+        _ -> switchesOff.getAsBoolean() ? OFF : StrictMath.pow(spread, random.nextDouble()));
   }
 
   /// Makes an action rarer. Repeated calls lower its weight to no less than `1 / divisor`.

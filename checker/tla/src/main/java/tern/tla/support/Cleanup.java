@@ -57,7 +57,7 @@ public final class Cleanup {
     requireRunning();
     var process = builder.start();
     CHILDREN.add(process);
-    var unused = process.onExit().thenRun(() -> CHILDREN.remove(process));
+    var _ = process.onExit().thenRun(() -> CHILDREN.remove(process));
     return process;
   }
 
@@ -80,7 +80,7 @@ public final class Cleanup {
   /// it behind. The shell waits for the end of its input, which is a pipe from this JVM.
   public static void deleteEvenIfKilled(Path directory) {
     try {
-      var unused =
+      var _ =
           start(
               new ProcessBuilder(
                       "/bin/sh", "-c", "read -r _; rm -rf -- \"$0\"", directory.toString())
@@ -186,7 +186,7 @@ public final class Cleanup {
     process.descendants().forEach(ProcessHandle::destroyForcibly);
     process.destroyForcibly();
     try {
-      var unused = process.waitFor(2, TimeUnit.SECONDS);
+      var _ = process.waitFor(2, TimeUnit.SECONDS);
     } catch (InterruptedException ignored) {
       Thread.currentThread().interrupt();
     }

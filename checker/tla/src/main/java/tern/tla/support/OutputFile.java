@@ -36,7 +36,7 @@ public final class OutputFile {
   /// @throws UserError if the command has read the file, if it is a `.java`, `.tla` or `.cfg` file,
   ///   or if it cannot be written; the file is then unchanged
   public static void write(Path file, String text) {
-    write(file, text, /* isGenerated= */ unused -> false);
+    write(file, text, /* isGenerated= */ _ -> false);
   }
 
   /// Like [#write(Path, String)], but also replaces a source whose text passes a test.
@@ -122,7 +122,7 @@ public final class OutputFile {
   /// a [UserError] if it cannot be written. Call this before long work, so that the command fails
   /// early.
   public static void check(Path file) {
-    check(file, /* isGenerated= */ unused -> false);
+    check(file, /* isGenerated= */ _ -> false);
   }
 
   /// Like [#check(Path)], but also accepts a source whose text passes a test.
@@ -159,7 +159,7 @@ public final class OutputFile {
       var target = target(file);
       Cleanup.delete(Cleanup.temporaryFile(directory(target)));
       try {
-        var unused = Files.size(target);
+        var _ = Files.size(target);
       } catch (NoSuchFileException ignored) {
         // The name is valid.
       }

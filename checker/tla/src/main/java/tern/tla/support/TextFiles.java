@@ -176,8 +176,8 @@ public final class TextFiles {
   /// Returns the reason for an I/O error, for use in a message that already names the file.
   public static String reason(IOException e) {
     return switch (e) {
-      case NoSuchFileException unused -> "it does not exist";
-      case AccessDeniedException unused -> "permission denied";
+      case NoSuchFileException _ -> "it does not exist";
+      case AccessDeniedException _ -> "permission denied";
       case FileSystemException f when f.getReason() != null -> f.getReason();
       default -> String.valueOf(e.getMessage());
     };

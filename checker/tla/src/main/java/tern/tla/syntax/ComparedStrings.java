@@ -49,7 +49,7 @@ public final class ComparedStrings {
       if (!uses.containsKey(text)) {
         first.add(new Occurrence(text, definition, at.beginLine(), at.beginColumn()));
       }
-      uses.computeIfAbsent(text, unused -> EnumSet.noneOf(Use.class)).add(use);
+      uses.computeIfAbsent(text, _ -> EnumSet.noneOf(Use.class)).add(use);
     }
     for (var part : node.heirs()) {
       visit(part, useOfParts(node, use), definition);

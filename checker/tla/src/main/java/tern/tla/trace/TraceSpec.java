@@ -28,7 +28,7 @@ public record TraceSpec(
 
   /// Creates a description of a spec whose parameter names are unknown.
   public TraceSpec(Map<String, ValueSchema> variables, Predicate<String> actions) {
-    this(variables, actions, unused -> List.of());
+    this(variables, actions, _ -> List.of());
   }
 
   boolean isVariable(String name) {

@@ -103,7 +103,7 @@ final class SpecComparisonTest {
     var module = spec(UP_TO_THREE + "Small == x < 3", "");
     Files.delete(directory.resolve("Count.cfg"));
     Property<State> right = always("Small", state -> state.x() < 3);
-    var weak = count(3, List.of(always("Small", unused -> true)));
+    var weak = count(3, List.of(always("Small", _ -> true)));
     var outcome = SameGraph.of(weak, module).check(right).run();
     assertEquals(
         List.of(
@@ -166,7 +166,7 @@ final class SpecComparisonTest {
         "the spec defines no state predicate Small",
         assertThrows(
                 TlcException.class,
-                () -> SameGraph.require(count(3), module, always("Small", unused -> true)))
+                () -> SameGraph.require(count(3), module, always("Small", _ -> true)))
             .getMessage());
   }
 

@@ -62,8 +62,7 @@ final class ChildProcessTest {
 
   private static TlcRun running() throws InterruptedException {
     CountDownLatch progress = new CountDownLatch(1);
-    TlcRun run =
-        TlcRun.start(Specs.TLC, LARGE, TlcOptions.workers(1), unused -> progress.countDown());
+    TlcRun run = TlcRun.start(Specs.TLC, LARGE, TlcOptions.workers(1), _ -> progress.countDown());
     progress.await();
     return run;
   }

@@ -145,7 +145,7 @@ final class GraphListenerTest {
       throws IOException {
     String definitions = "Low == x < 1\nHigh == x > 1\nSpec == x = 0 /\\ [][x' = x]_x";
     Recorder recorder = all("Low");
-    TlcResult unused = run(Specs.own(directory, definitions, "CONSTANT Low <- High"), recorder);
+    var _ = run(Specs.own(directory, definitions, "CONSTANT Low <- High"), recorder);
     assertEquals(List.of(false), recorder.expansions.getFirst().truths());
   }
 
