@@ -50,6 +50,13 @@
       <artifactId>microraft</artifactId>
       <version>0.7</version>
       <scope>test</scope>
+      <exclusions>
+        <!-- A plugin of its own build. It brings JUnit 3, which Surefire would try to run. -->
+        <exclusion>
+          <groupId>net.ju-n.maven.plugins</groupId>
+          <artifactId>checksum-maven-plugin</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- A real object pool, which one example tests against a TLA+ spec. -->
     <dependency>
