@@ -16,6 +16,7 @@ public sealed interface Effect {
   record Ask(MdsMap.State wanted) implements Effect {}
 
   /// Sends a message to a client. TLA+: `calls`. Ceph: `MDSRank::send_message_client`.
+  @SuppressWarnings("InvalidParam") // the comment names a variable of the spec
   record Say(Client to, Call call) implements Effect {}
 
   /// Discards everything in flight to a rank that has crashed: messages from ranks and clients, and

@@ -14,7 +14,7 @@ public interface Actors<M> {
   /// Adds one actor, whose address has the given name.
   <S> ActorGroup<S> add(String name, Actor<S, M> actor);
 
-  /// Adds a group of actors with the same behaviour, named `name1`, `name2` and so on.
+  /// Adds a group of actors with the same behaviour, named by `name` and a number from 1.
   <S> ActorGroup<S> add(String name, int count, Actor<S, M> actor);
 
   /// Adds a group of actors that are interchangeable, for [Check#symmetry()] to exploit. Neither an

@@ -545,18 +545,21 @@ class StaleMessagesTest {
 
     @Override
     public void steps(State state, Steps<State, Set<String>> steps) {
-      if (state.phase == 0) {
-        steps.add("Forward", me -> new State(1, ordered("a", "b")));
-        steps.add("Reverse", me -> new State(1, ordered("b", "a")));
-      } else if (state.phase == 1 || state.phase == 2) {
-        steps.add(
-            "Send",
-            me -> {
-              me.send(me.self(), state.phase == 1 ? ordered("a", "b") : state.order);
-              return new State(state.phase + 1, state.order);
-            });
-      } else if (state.phase == 3) {
-        steps.add("Read", me -> new State(state.order.iterator().next().charAt(0), Set.of()));
+      switch (state.phase) {
+        case 0 -> {
+          steps.add("Forward", me -> new State(1, ordered("a", "b")));
+          steps.add("Reverse", me -> new State(1, ordered("b", "a")));
+        }
+        case 1, 2 ->
+            steps.add(
+                "Send",
+                me -> {
+                  me.send(me.self(), state.phase == 1 ? ordered("a", "b") : state.order);
+                  return new State(state.phase + 1, state.order);
+                });
+        case 3 ->
+            steps.add("Read", me -> new State(state.order.iterator().next().charAt(0), Set.of()));
+        default -> {}
       }
     }
 

@@ -118,7 +118,7 @@ final class Shortening {
         pairs.add(new Pair(earlier, later));
       }
     }
-    return pairs;
+    return List.copyOf(pairs);
   }
 
   /// Fills [#shortest] by a breadth-first search of the cached edges.

@@ -25,6 +25,7 @@ import tern.kernel.Rank;
 /// @param parents for each export that is part of a split, the key of that split. Ceph: `parent`
 /// @param splits the subtrees being exported in parts, by the id of the attempt that was split
 @With(PRIVATE)
+@SuppressWarnings("InvalidParam") // the comment names a field of Ceph
 public record ExportQueue(
     Vector<Queued> entries,
     int gen,

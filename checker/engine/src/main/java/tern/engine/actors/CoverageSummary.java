@@ -79,23 +79,23 @@ final class CoverageSummary {
     if (value instanceof Integer || value instanceof Long) {
       return;
     }
-    if (value instanceof Enum<?> constant) {
-      add(CLASS_WORDS.get(constant.getDeclaringClass()).names.get(constant.ordinal()));
-    } else if (value instanceof Record record) {
-      collectRecord(record, CLASS_WORDS.get(record.getClass()));
-    } else if (value instanceof Boolean truth) {
-      count(truth.toString());
-    } else if (value instanceof Collection<?> elements) {
-      for (var element : elements) {
-        collect(element);
+    switch (value) {
+      case Enum<?> constant ->
+          add(CLASS_WORDS.get(constant.getDeclaringClass()).names.get(constant.ordinal()));
+      case Record record -> collectRecord(record, CLASS_WORDS.get(record.getClass()));
+      case Boolean truth -> count(truth.toString());
+      case Collection<?> elements -> {
+        for (var element : elements) {
+          collect(element);
+        }
       }
-    } else if (value instanceof Map<?, ?> map) {
-      for (var entry : map.entrySet()) {
-        collect(entry.getKey());
-        collect(entry.getValue());
+      case Map<?, ?> map -> {
+        for (var entry : map.entrySet()) {
+          collect(entry.getKey());
+          collect(entry.getValue());
+        }
       }
-    } else {
-      add(Words.of(ValueFormat.stored(value)));
+      case null, default -> add(Words.of(ValueFormat.stored(value)));
     }
   }
 

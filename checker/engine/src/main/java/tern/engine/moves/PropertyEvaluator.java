@@ -85,7 +85,8 @@ public final class PropertyEvaluator<S, N> {
   /// A reference to a [Question] that reads only a projection of each node's value.
   ///
   /// @param question the question's index
-  /// @param projection the index in `projections` of the question's cached results
+  /// @param projection the index in [PropertyEvaluator#projections] of the question's cached
+  ///   results
   private record ViewQuestion(int question, int projection) {}
 
   /// A [Question] with a [ProjectedTest].

@@ -1,6 +1,7 @@
 package tern.engine.moves;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -436,7 +437,7 @@ public final class TransitionCache<S, N, M, E> {
     for (int node = 0; node < nodeCount; node++) {
       nodes.add(value(node, cells[node]));
     }
-    return nodes;
+    return Collections.unmodifiableList(nodes);
   }
 
   public N value(int node, int valueId) {

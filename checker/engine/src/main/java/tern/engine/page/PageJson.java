@@ -288,14 +288,11 @@ public final class PageJson {
   }
 
   private static void write(@Nullable Object value, StringBuilder out) {
-    if (value instanceof String text) {
-      out.append(PrintableText.quoted(text));
-    } else if (value instanceof Collection<?> elements) {
-      writeArray(elements, out);
-    } else if (value instanceof Record record) {
-      writeObject(record, out);
-    } else {
-      out.append(value);
+    switch (value) {
+      case String text -> out.append(PrintableText.quoted(text));
+      case Collection<?> elements -> writeArray(elements, out);
+      case Record record -> writeObject(record, out);
+      case null, default -> out.append(value);
     }
   }
 

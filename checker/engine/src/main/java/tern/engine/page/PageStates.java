@@ -1,6 +1,7 @@
 package tern.engine.page;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,7 +98,7 @@ public final class PageStates<S, N, M, E> {
         sentences.put(property.name(), throwsSentence(property.name(), e));
       }
     }
-    return sentences;
+    return Collections.unmodifiableMap(sentences);
   }
 
   /// Adds the properties of steps to the facts of a state, given the last step's

@@ -161,7 +161,7 @@ final class ColourRefinement {
       for (int node : byColour(group, colours)) {
         if (!tied.isEmpty() && colours[tied.getFirst()] != colours[node]) {
           if (tied.size() > 1) {
-            return tied;
+            return List.copyOf(tied);
           }
           tied.clear();
         }
@@ -170,7 +170,7 @@ final class ColourRefinement {
         }
       }
       if (tied.size() > 1) {
-        return tied;
+        return List.copyOf(tied);
       }
     }
     return List.of();

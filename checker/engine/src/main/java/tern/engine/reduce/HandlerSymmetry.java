@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toUnmodifiableSet;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -152,7 +153,7 @@ final class HandlerSymmetry<M> {
     }
     var outcomes = new HashSet<Outcome>();
     moves.forEach(move -> outcomes.add(outcome((Move<?, ?, ?>) move)));
-    return outcomes;
+    return Collections.unmodifiableSet(outcomes);
   }
 
   /// Returns the moves of an actor, or the next value of a history variable.

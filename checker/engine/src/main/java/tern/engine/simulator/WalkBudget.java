@@ -36,6 +36,7 @@ final class WalkBudget implements Simulator.Budget {
   }
 
   @Override
+  @SuppressWarnings("EqualsHashCode") // equal only to itself
   public int hashCode() {
     return index; // gives a hash table the same order in every walk
   }

@@ -99,6 +99,7 @@ final class WalkNode implements SimulatedNode {
     }
 
     @Override
+    @SuppressWarnings("EqualsHashCode") // equal only to itself
     public int hashCode() {
       return Long.hashCode(number); // gives a hash table the same order in every walk
     }
@@ -432,6 +433,7 @@ final class WalkNode implements SimulatedNode {
 
   /// Returns the same number in every walk, so that a hash table of nodes keeps its order.
   @Override
+  @SuppressWarnings("EqualsHashCode") // equal only to itself
   public int hashCode() {
     return index;
   }

@@ -51,7 +51,7 @@ public final class StateMachines {
       if (!recover.test(e)) {
         throw e;
       }
-      return List.of();
+      return new ArrayList<>();
     }
     var moves = new ArrayList<Move<N, M, E>>(listed.size());
     int fairMoves = 0;

@@ -91,7 +91,7 @@ public final class ChosenValues {
         text(chosen.get(node)).ifPresent(it -> lines.add(name + " " + it));
       }
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   /// Returns a protocol, an event or a node's value without the wrappers of [Guard] and

@@ -94,7 +94,7 @@ public final class StateLines {
                       ? ValueFormat.brief(line)
                       : Plain.of(line)));
         });
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static String inFlight(NodeSystem<?, ?, ?, ?> system, int link, Object message) {

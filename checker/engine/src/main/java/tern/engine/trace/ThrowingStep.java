@@ -54,7 +54,7 @@ public final class ThrowingStep<N, M, E> {
             found.add(new Found(search.describe(candidate, it), it.exception()));
           });
     }
-    return found;
+    return List.copyOf(found);
   }
 
   /// Describes the step from the state `at` whose exception `conclusion` names by its class, and if

@@ -81,7 +81,7 @@ public final class ThrowSite {
         break;
       }
     }
-    return frames;
+    return List.copyOf(frames);
   }
 
   /// Leaves out repeated frames and those of libraries.

@@ -229,7 +229,7 @@ final class WalkCache<S, N, M, E> {
   }
 
   /// Returns a step's [Choice#strand]. Deliveries share one if they must happen in the order of
-  /// sending. The lowest strands are the channels, and the others follow in the order of `keys`.
+  /// sending. The lowest strands are the channels, and the others follow in the order of [#keys].
   private int strand(int link, int sender, int key) {
     var links = cache.links();
     if (link == Trigger.NO_LINK || cache.skips(link) || links.get(link).kind() != Link.Kind.FIFO) {

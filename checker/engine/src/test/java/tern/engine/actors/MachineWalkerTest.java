@@ -82,7 +82,7 @@ class MachineWalkerTest {
           }
         }
       }
-      return steps;
+      return List.copyOf(steps);
     }
 
     @Override

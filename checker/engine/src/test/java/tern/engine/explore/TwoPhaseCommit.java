@@ -125,7 +125,7 @@ public record TwoPhaseCommit(int managers)
         moves.add(Move.owed("TMCommit", value.with(State.COMMITTED), toAll(Message.COMMIT)));
       }
       moves.add(Move.owed("TMAbort", value.with(State.ABORTED), toAll(Message.ABORT)));
-      return moves;
+      return List.copyOf(moves);
     }
     return List.of(
         Move.owed(

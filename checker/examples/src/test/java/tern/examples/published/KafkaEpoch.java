@@ -124,10 +124,10 @@ record KafkaEpoch(int brokers, int elections, int records, boolean fixed)
       if (message.epoch() > s.epoch && !(message instanceof LeaderAndIsr)) {
         return me.later(); // a retry
       }
-      switch (message) {
+      return switch (message) {
         case LeaderAndIsr(int epoch, Address leader) -> {
           var next = new State(epoch, leader, s.log, s.watermark, Map.of(), Set.of());
-          return leader.equals(me.self()) ? next : ask(next, me);
+          yield leader.equals(me.self()) ? next : ask(next, me);
         }
         case EpochRequest(int epoch, int asked) -> {
           boolean known = !s.log.isEmpty() && asked <= s.log.getLast();
@@ -135,13 +135,13 @@ record KafkaEpoch(int brokers, int elections, int records, boolean fixed)
               from,
               new EpochResponse(
                   epoch, s.lastEpochUpTo(asked), known || fixed ? s.endOf(asked) : UNDEFINED));
-          return s;
+          yield s;
         }
         case EpochResponse(int epoch, int found, int end) -> {
           int keep =
               end == UNDEFINED ? s.watermark : Math.min(end, fixed ? s.endOf(found) : s.log.size());
           var next = s.withLog(s.log.subList(0, keep), s.watermark);
-          return fixed && s.lastEpochUpTo(found) != found ? ask(next, me) : fetch(next, me);
+          yield fixed && s.lastEpochUpTo(found) != found ? ask(next, me) : fetch(next, me);
         }
         case Fetch(int epoch, int offset) -> {
           var ends = Copy.with(s.ends, from, offset);
@@ -156,15 +156,15 @@ record KafkaEpoch(int brokers, int elections, int records, boolean fixed)
             me.send(
                 from, new Fetched(epoch, List.copyOf(s.log.subList(offset, s.log.size())), mark));
           }
-          return new State(
+          yield new State(
               epoch, s.leader, s.log, mark, ends, waits ? Copy.with(s.parked, from) : s.parked);
         }
         case Fetched(int epoch, List<Integer> records, int watermark) -> {
           var log = new ArrayList<>(s.log);
           log.addAll(records);
-          return fetch(s.withLog(log, watermark), me);
+          yield fetch(s.withLog(log, watermark), me);
         }
-      }
+      };
     }
 
     State ask(State s, Context<Message> me) {

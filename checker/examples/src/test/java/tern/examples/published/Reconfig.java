@@ -131,28 +131,28 @@ record Reconfig(int servers, int members, int elections, int changes, boolean ba
       if (message.term() > s.term) {
         s = new State(Role.FOLLOWER, message.term(), Set.of(), s.log, s.commit, Set.of(), Map.of());
       }
-      switch (message) {
+      return switch (message) {
         case RequestVote(int term, int lastTerm, int length) -> {
           boolean upToDate =
               lastTerm > s.last().term || (lastTerm == s.last().term && length >= s.log.size());
           if (!upToDate || !s.votedFor.isEmpty()) {
-            return s;
+            yield s;
           }
           me.send(from, new Vote(term));
-          return new State(s.role, term, Set.of(from), s.log, s.commit, s.votes, s.match);
+          yield new State(s.role, term, Set.of(from), s.log, s.commit, s.votes, s.match);
         }
         case Vote(int term) -> {
           if (s.role != Role.CANDIDATE) {
-            return me.ignore();
+            yield me.ignore();
           }
           var votes = Copy.with(s.votes, from);
-          return s.quorum(votes)
+          yield s.quorum(votes)
               ? new State(Role.LEADER, term, s.votedFor, s.log, s.commit, Set.of(), Map.of())
               : new State(s.role, term, s.votedFor, s.log, s.commit, votes, s.match);
         }
         case Append(int term, List<Entry> log) -> {
           me.send(from, new Appended(term, log.size()));
-          return new State(
+          yield new State(
               Role.FOLLOWER,
               term,
               s.votedFor,
@@ -163,7 +163,7 @@ record Reconfig(int servers, int members, int elections, int changes, boolean ba
         }
         case Appended(int term, int length) -> {
           if (s.role != Role.LEADER || length <= s.match.getOrDefault(from, 0)) {
-            return me.ignore();
+            yield me.ignore();
           }
           var match = Copy.with(s.match, from, length);
           var holders = new HashSet<>(Set.of(me.self()));
@@ -176,10 +176,10 @@ record Reconfig(int servers, int members, int elections, int changes, boolean ba
           if (commits) {
             me.record(new Committed(term, List.copyOf(s.log.subList(0, length))));
           }
-          return new State(
+          yield new State(
               s.role, term, s.votedFor, s.log, commits ? length : s.commit, s.votes, match);
         }
-      }
+      };
     }
   }
 

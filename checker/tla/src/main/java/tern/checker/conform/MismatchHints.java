@@ -41,7 +41,7 @@ final class MismatchHints {
     if (hints.isEmpty() && mismatch instanceof Mismatch.Steps difference) {
       hints.addAll(ofOutcomes(difference, steps));
     }
-    return hints;
+    return List.copyOf(hints);
   }
 
   private static boolean isNil(Difference it) {

@@ -1,6 +1,7 @@
 package tern.tla.child;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -93,7 +94,7 @@ final class Branches {
       }
       values.addAll(value);
     }
-    return values;
+    return Collections.unmodifiableList(values);
   }
 
   /// Returns all arguments of a call. An argument that [#parameters] refuses is given as its text.

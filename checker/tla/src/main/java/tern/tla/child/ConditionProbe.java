@@ -14,6 +14,7 @@ import static tlc2.tool.ToolGlobals.OPCODE_noteq;
 import static tlc2.tool.ToolGlobals.OPCODE_notin;
 import static tlc2.tool.ToolGlobals.OPCODE_subseteq;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,7 @@ final class ConditionProbe {
     }
     var conditions = new LinkedHashMap<Condition, Boolean>();
     probe.met.forEach((site, arose) -> conditions.merge(describe(site), arose, Boolean::logicalOr));
-    return conditions;
+    return Collections.unmodifiableMap(conditions);
   }
 
   private static Condition describe(Site site) {

@@ -297,7 +297,7 @@ final class InnerActions {
     if (!name.equals(relation)) {
       choices.removeIf(it -> it.owners().getLast().name().equals(relation));
     }
-    return choices;
+    return Collections.unmodifiableList(choices);
   }
 
   /// Returns a call inside `outer` under each of the spellings of its name.

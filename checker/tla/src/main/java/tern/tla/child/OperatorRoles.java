@@ -151,7 +151,7 @@ final class OperatorRoles {
     }
   }
 
-  /// Adds an operator to the `choosers` and `callers` of the actions that it calls.
+  /// Adds an operator to the [#choosers] and [#callers] of the actions that it calls.
   private void noteCalls(OpDefNode caller) {
     SemanticNode body = caller.getBody();
     note(

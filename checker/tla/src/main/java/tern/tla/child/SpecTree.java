@@ -143,7 +143,7 @@ final class SpecTree {
       Collections.addAll(parts, children);
       parts.removeIf(Objects::isNull);
     }
-    return parts;
+    return Collections.unmodifiableList(parts);
   }
 
   /// Returns the expressions that a name stands for; none if TLC implements it in Java.

@@ -136,7 +136,7 @@ final class SpecLines {
                     || it.parameterNames().containsAll(call.parameters().keySet()));
   }
 
-  /// Returns a call in which the parameters `nulls` have the value of `null`.
+  /// Returns a call in which the parameters `nulls` have the value of JSON's null.
   private static NamedCall withNullParameters(
       NamedCall call, List<String> order, List<String> nulls) {
     var given = new LinkedHashMap<String, Value>();

@@ -54,7 +54,7 @@ final class NdjsonReader {
   /// The parameters of a step, as the file gives them.
   ///
   /// @param skipped the parameters whose names the user wants to be ignored
-  /// @param nulls the names of the parameters whose value is `null`
+  /// @param nulls the names of the parameters whose value is JSON's null
   private record Parameters(
       Map<String, Value> values, Map<String, JsonTree> skipped, Set<String> nulls) {
     static final Parameters NONE = new Parameters(Map.of(), Map.of(), Set.of());

@@ -27,7 +27,7 @@ final class TestCensus {
 
   private TestCensus() {}
 
-  /// Exits with 1 if a test has not run. The arguments are the modules' `target` directories.
+  /// Exits with 1 if a test has not run. The arguments are the modules' build directories.
   static void main(String[] targets) throws Exception {
     var missing = new TreeSet<String>();
     for (var target : targets) {

@@ -140,7 +140,7 @@ public final class ManifestUpdate {
     left.forEach((options, cases) ->
         sentences.add(
             "  %s check%s --accept  # %s".formatted(command, options, names(cases, maxNames))));
-    return sentences;
+    return List.copyOf(sentences);
   }
 
   /// Returns the manifest's other cases, by the options with which `check` selects them.

@@ -31,7 +31,7 @@ final class ClusterOutline {
   }
 
   /// Converts an event to the action call that names it in the fuzzer's schedules. Also remembers
-  /// the event, so that `events` can convert the name back.
+  /// the event, so that [#events] can convert the name back.
   synchronized NamedCall call(Event event) {
     var call = Actions.call(event);
     events.put(call.toString(), event);

@@ -106,7 +106,7 @@ final class ModelNames {
                 (used, value) -> all.add(new ModelFile.Dependency(it.name().text(), used, value)));
       }
     }
-    return all;
+    return List.copyOf(all);
   }
 
   /// Returns a file's assignments to names that only the module beside it has.

@@ -2,6 +2,7 @@ package tern.checker.ceph.model;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -104,7 +105,7 @@ public record SpecProperties(
     names.add(SpecModules.name(module));
     names.removeIf(it -> !Files.exists(module.resolveSibling(it + ".tla")));
     names.removeAll(RootModule.loaded(spec));
-    return names;
+    return Collections.unmodifiableSet(names);
   }
 
   public List<Named> invariants() {

@@ -63,7 +63,7 @@ record ContextWaits(ClusterView view) {
                 : List.of(condition(activity, waiter.on(), d)));
       }
     }
-    return waits;
+    return List.copyOf(waits);
   }
 
   /// Returns the [Wait] of a callback that is parked until the condition `on` holds for directory

@@ -58,7 +58,7 @@ record StopWaits(ClusterView view, Rank r) {
               new Event.ShutdownPass(r),
               "the rank has already asked to be marked stopped"));
     }
-    return all;
+    return List.copyOf(all);
   }
 
   private Wait step(String what, Event event, String reason) {

@@ -65,6 +65,6 @@ public final class StyleBench {
         }
       }
     }
-    return timings;
+    return List.copyOf(timings);
   }
 }

@@ -41,7 +41,7 @@ public record UserBench(Path home, TlcJar tlc, Consumer<String> print) {
     var invariant = new InvariantBench(module.resolveSibling("Paired.cfg"), tlc);
     invariant.run().forEach(it -> figures.add(report(it)));
     figures.add(report(HistoryBench.run(home.resolve("checker/tools/target/history.txt"))));
-    return figures;
+    return List.copyOf(figures);
   }
 
   private List<Timing> timings() {
