@@ -15,9 +15,8 @@
 
   <properties>
     <tests.compiler>${tests.long-compiler}</tests.compiler>
-    <!-- The module has only tests, so there is nothing to install, and its class path names a missing directory. -->
+    <!-- The module has only tests, so there is nothing to install. -->
     <maven.install.skip>true</maven.install.skip>
-    <lint.javac>-Xlint:all,-processing,-classfile,-requires-automatic,-path</lint.javac>
   </properties>
 
   <dependencies>
@@ -31,6 +30,10 @@
   </dependencies>
 
   <build>
+    <!-- Copies nothing, but creates target/classes, without which the compiler warns. -->
+    <resources>
+      <resource><directory>templates</directory><excludes><exclude>**</exclude></excludes></resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
