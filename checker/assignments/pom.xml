@@ -15,8 +15,9 @@
 
   <properties>
     <tests.compiler>${tests.long-compiler}</tests.compiler>
-    <!-- The module has only tests, so there is nothing to install. -->
+    <!-- The module has only tests, so there is nothing to install or deploy. -->
     <maven.install.skip>true</maven.install.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>

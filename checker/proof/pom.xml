@@ -14,10 +14,9 @@
   <description>Proves the theorems of spec/ManyMigrationsProof.tla. It is a module of its own so that other builds need not download z3.</description>
 
   <properties>
-    <!-- The module has only tests, so there is nothing to install, and its class path names a missing directory. -->
+    <!-- The module has only tests, so there is nothing to install. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.test.skip>false</maven.test.skip>
-    <lint.javac>-Xlint:all,-processing,-classfile,-requires-automatic,-path</lint.javac>
     <tests.compiler>-XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED</tests.compiler>
   </properties>
 
@@ -29,16 +28,20 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- The solver z3, with its official binaries for Linux and macOS. -->
+    <!-- The solver z3, with its official binaries for Linux and macOS. Those of 5.3.3 need a newer glibc than Debian 12 has. -->
     <dependency>
       <groupId>tools.aqua</groupId>
       <artifactId>z3-turnkey</artifactId>
-      <version>5.3.3</version>
+      <version>4.14.1</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
 
   <build>
+    <!-- Copies nothing, but creates target/classes, without which the compiler warns. -->
+    <resources>
+      <resource><directory>src</directory><excludes><exclude>**</exclude></excludes></resource>
+    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
