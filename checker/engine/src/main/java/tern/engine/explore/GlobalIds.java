@@ -110,7 +110,7 @@ final class GlobalIds<N, M> {
       throw new InvalidProtocolException(
           "equal states differ in %s, and several processes cannot test that they behave alike"
               .formatted(cache.mergedValues.names()),
-          "use a List, Set.copyOf or Map.copyOf, and mark a field that is only a cache as transient");
+          "keep an order in a List or drop it with Set.copyOf or Map.copyOf, and mark a field that is only a cache as transient");
     }
   }
 
