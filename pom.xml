@@ -350,8 +350,8 @@
             <excludedGroups>${excludedGroups}</excludedGroups>
             <tern.home>${maven.multiModuleProjectDirectory}</tern.home>
             <!-- Tests start TLC for small models. It then needs no optimising compiler, and sizes its tables by a smaller heap.
-                 It starts sooner if it compiles fewer methods and has no flight recorder, whose option would print a warning. -->
-            <tern.tlc.options>-XX:CompileThresholdScaling=5 -XX:TieredStopAtLevel=1 -XX:ErgoHeapSizeLimit=512m -XX:-PrintWarnings -XX:-FlightRecorder</tern.tlc.options>
+                 It starts sooner if it compiles fewer methods. -->
+            <tern.tlc.options>-XX:CompileThresholdScaling=5 -XX:TieredStopAtLevel=1 -XX:ErgoHeapSizeLimit=512m</tern.tlc.options>
             <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
           </systemPropertyVariables>
           <!-- Methods run concurrently only with @Execution(CONCURRENT). -->
