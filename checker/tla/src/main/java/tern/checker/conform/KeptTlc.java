@@ -28,6 +28,11 @@ final class KeptTlc {
   /// The processes that no replay uses, of which the one used last comes first.
   private static final Deque<KeptTlc> IDLE = new ArrayDeque<>();
 
+  static {
+    // A process would end by itself, but leave its generated modules behind.
+    Runtime.getRuntime().addShutdownHook(new Thread(KeptTlc::closeIdle, "kept-tlc"));
+  }
+
   final SpecEvaluator spec;
   private final Key key;
 
@@ -113,6 +118,10 @@ final class KeptTlc {
     if (IDLE.size() > MAX_IDLE) {
       IDLE.removeLast().spec.close();
     }
+  }
+
+  private static synchronized void closeIdle() {
+    IDLE.forEach(it -> it.spec.close());
   }
 
   /// Prints a note on standard error, unless an earlier replay of this spec has.

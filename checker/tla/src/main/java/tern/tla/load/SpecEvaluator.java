@@ -234,6 +234,10 @@ public final class SpecEvaluator implements AutoCloseable {
         running = new Running(input, service);
       } catch (TlcException e) {
         throw ParseAdvice.addTo(e, module, config, tlc);
+      } finally {
+        if (running == null) {
+          input.close();
+        }
       }
     }
     return running;
