@@ -60,6 +60,8 @@
     <tests.long-compiler>-XX:TieredStopAtLevel=1</tests.long-compiler>
     <!-- With these options, the optimising compiler takes only the hottest methods. checker/tern explains them. -->
     <tests.late-compiler>-XX:InlineSmallCode=1000 -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000</tests.late-compiler>
+    <!-- Further options for the JVMs in which the tests run TLC. -->
+    <tests.tlc-options/>
     <!-- The time limits of one JUnit test, and of a module in seconds. jqwik has no limit of its own. -->
     <tests.timeout>10m</tests.timeout>
     <surefire.timeout>2400</surefire.timeout>
@@ -351,7 +353,7 @@
             <tern.home>${maven.multiModuleProjectDirectory}</tern.home>
             <!-- Tests start TLC for small models. It then needs no optimising compiler, and sizes its tables by a smaller heap.
                  It starts sooner if it compiles fewer methods. -->
-            <tern.tlc.options>-XX:CompileThresholdScaling=5 -XX:TieredStopAtLevel=1 -XX:ErgoHeapSizeLimit=512m</tern.tlc.options>
+            <tern.tlc.options>-XX:CompileThresholdScaling=5 -XX:TieredStopAtLevel=1 -XX:ErgoHeapSizeLimit=512m ${tests.tlc-options}</tern.tlc.options>
             <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
           </systemPropertyVariables>
           <!-- Methods run concurrently only with @Execution(CONCURRENT). -->

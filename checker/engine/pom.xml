@@ -16,6 +16,7 @@
   <properties>
     <!-- Some tests read stack traces, which optimised code may omit. -->
     <tests.compiler>${tests.long-compiler} -XX:-OmitStackTraceInFastThrow</tests.compiler>
+    <groups>${tests.rest}</groups>
   </properties>
 
   <!-- The libraries whose containers the engine reads without depending on them. -->

@@ -15,6 +15,7 @@
 
   <properties>
     <tests.classes>concurrent</tests.classes>
+    <groups>${tests.rest}</groups>
   </properties>
 
   <dependencies>

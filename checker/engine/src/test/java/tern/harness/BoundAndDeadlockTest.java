@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Move;
@@ -18,6 +19,7 @@ import tern.checker.engine.Step;
 import tern.testing.TestSeed;
 
 /// Tests that searches, walks and the fuzzer agree on bounds and deadlocks.
+@Tag("seeded")
 class BoundAndDeadlockTest {
   /// A counter that stops at `end`, and is explored up to `most`.
   record Counter(int end, int most) implements StateMachine<Integer, String>, Assumes<Integer> {

@@ -35,6 +35,7 @@ import tern.checker.engine.Step;
 
 /// Compares [Check] with a plain search that keeps all values apart, on generated machines whose
 /// states have each kind of container.
+@Tag("seeded")
 class ContainerProperties {
   private static final int ELEMENTS = 4;
   private static final int PHASES = 3;

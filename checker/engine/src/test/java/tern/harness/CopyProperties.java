@@ -13,9 +13,11 @@ import java.util.TreeMap;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /// Tests that each result is unmodifiable, and independent of a mutable argument.
+@Tag("seeded")
 final class CopyProperties {
   @Property(tries = 200)
   void aMapIsCopiedEvenIfNothingChanges(

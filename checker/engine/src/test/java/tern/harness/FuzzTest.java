@@ -20,6 +20,7 @@ import tern.checker.engine.Strategy;
 import tern.engine.report.Pipe;
 import tern.testing.TestSeed;
 
+@Tag("seeded")
 class FuzzTest {
   @TempDir private Path directory = Path.of("");
 

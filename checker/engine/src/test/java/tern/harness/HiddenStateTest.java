@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import tern.checker.engine.InvalidProtocolException;
@@ -15,6 +16,7 @@ import tern.checker.engine.Step;
 import tern.testing.TestSeed;
 
 /// A protocol that keeps a value outside its states does not pass.
+@Tag("seeded")
 class HiddenStateTest {
   private static class Counter implements StateMachine<Integer, String> {
     @Override

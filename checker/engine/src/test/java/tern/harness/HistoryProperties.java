@@ -8,11 +8,13 @@ import java.util.Objects;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 import tern.harness.History.Call;
 
 /// Compares the linearizability check with a search through all orders of the operations.
+@Tag("seeded")
 class HistoryProperties {
   /// A counter modulo 3. The operations 0, 1 and 2 add themselves, and 3 resets the counter. Each
   /// returns the old value.

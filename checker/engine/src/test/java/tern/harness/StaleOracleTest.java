@@ -23,6 +23,7 @@ import tern.testing.TestSeed;
 
 /// Compares [Check#dropStaleMessages] with the search without any reduction, on [RandomTerms].
 /// `-Dstale.systems=N` sets the number of systems in the exhaustive tier.
+@Tag("seeded")
 class StaleOracleTest {
   /// The number of states above which a system is passed over.
   private static final int MAX_STATES = Integer.getInteger("stale.states", 3_000);

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -21,6 +22,7 @@ import tern.engine.usercode.HangException;
 import tern.testing.TestSeed;
 
 /// A time limit holds wherever a user's code blocks, and loses no violation.
+@Tag("seeded")
 @Isolated("sets a system property")
 class TimeLimitTest {
   private final Semaphore gate = new Semaphore(0);

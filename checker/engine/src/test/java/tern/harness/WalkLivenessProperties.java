@@ -8,10 +8,12 @@ import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
+import net.jqwik.api.Tag;
 import tern.checker.engine.Step;
 
 /// Compares the liveness violations of random walks with those of an exhaustive search, on random
 /// state machines.
+@Tag("seeded")
 final class WalkLivenessProperties {
   private static final int STATES = 6;
 

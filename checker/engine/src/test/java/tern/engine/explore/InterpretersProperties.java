@@ -39,6 +39,7 @@ import tern.harness.Walk;
 
 /// The five interpreters of a `NodeSystem` agree: `Expander` and `MachineExpander` in the explorer,
 /// [Walker] and [MachineWalker] in the fuzzer, and [Walk].
+@Tag("seeded")
 class InterpretersProperties {
   private static final String THROWS = "throws";
   private static final String DEAD_END = "DeadEnd";

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -43,6 +44,7 @@ import tern.harness.Walk;
 import tern.harness.World;
 import tern.testing.TestSeed;
 
+@Tag("seeded")
 class PitfallsTest {
   /// An actor that tells the actor `counter` of its vote.
   private record Voter() implements Actor<Boolean, String> {

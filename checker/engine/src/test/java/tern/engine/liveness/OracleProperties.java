@@ -15,6 +15,7 @@ import net.jqwik.api.statistics.Statistics;
 import tern.testing.Sharded;
 
 /// Tests on random graphs that the liveness check agrees with the brute-force [Oracle].
+@Tag("seeded")
 class OracleProperties {
   @Provide
   Arbitrary<SmallGraph> graphs() {

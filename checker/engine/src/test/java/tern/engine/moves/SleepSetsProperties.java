@@ -33,6 +33,7 @@ import tern.harness.StateMachine;
 import tern.testing.Sharded;
 
 /// Tests that sleep sets change neither the states nor their order, parents and counts.
+@Tag("seeded")
 class SleepSetsProperties {
   private static final int MAX = 5_000;
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.Step;
 import tern.harness.Fuzz;
@@ -15,6 +16,7 @@ import tern.harness.StateMachine;
 import tern.testing.TestSeed;
 
 /// A fuzzing run passes only what it has checked, and says when it could not fail.
+@Tag("seeded")
 class FuzzVerdictsTest {
   private record Counter(int last) implements StateMachine<Integer, String> {
     @Override

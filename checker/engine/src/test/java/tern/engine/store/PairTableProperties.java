@@ -11,6 +11,7 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /// Compares a [PairTable] with a `HashMap`, while its index grows to as many as 40 segments.
+@Tag("seeded")
 class PairTableProperties {
   @Property(tries = 25, shrinking = ShrinkingMode.OFF)
   @Tag("exhaustive")

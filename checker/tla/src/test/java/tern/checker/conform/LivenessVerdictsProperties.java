@@ -34,6 +34,7 @@ import tern.harness.Result;
 /// Some violated cases also get a run of their own, in which TLC must find the violation.
 ///
 /// The system properties `cases` and `alone` set the two numbers, and `tlc` names another jar.
+@Tag("seeded")
 class LivenessVerdictsProperties {
   private static final int CASES = Integer.getInteger("cases", 150);
   private static final int ALONE = Integer.getInteger("alone", 1);

@@ -9,10 +9,12 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 import tern.checker.value.Value;
 import tern.checker.value.Values;
 
+@Tag("seeded")
 final class CarriedValuesProperties {
   private static final SpecService ZOO =
       SpecService.open(

@@ -22,6 +22,7 @@ import tern.testing.TestSeed;
 import tern.tla.trace.ValueReader;
 
 /// Tests the line that names the false part of an invariant.
+@Tag("seeded")
 final class FailingPartTest {
   private static final String BEHAVIOUR = "Spec == x = 0 /\\ [][x' = x]_x\n";
   private static final Pattern LINE =

@@ -17,6 +17,7 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.domains.Domain;
 import net.jqwik.api.domains.DomainContext;
 
+@Tag("seeded")
 @PropertyDefaults(edgeCases = EdgeCasesMode.NONE)
 @Domain(Values.class)
 @Domain(DomainContext.Global.class)

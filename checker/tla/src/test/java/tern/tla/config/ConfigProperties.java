@@ -16,11 +16,13 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import tern.checker.value.Value;
 import tern.tla.UserError;
 
 /// Checks that layout and order do not change the meaning of a configuration, and that invalid text
 /// is rejected with a one-line message.
+@Tag("seeded")
 final class ConfigProperties {
   private static final List<String> BLANKS =
       List.of(" ", "\t", "\n", "  \\* a comment = {\n", " (* of two\n (* nested *) lines *) ");

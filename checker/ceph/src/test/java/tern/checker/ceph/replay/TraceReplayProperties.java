@@ -35,7 +35,6 @@ import tern.testing.TestSeed;
 /// get random repairs. A case is excluded if it breaks an [Assumption] about a well-formed state,
 /// which the long walks check. It is not evaluable if either side fails with an error. The property
 /// fails if under 80 % of its cases are compared.
-@Tag("larger-when-exhaustive")
 @AddLifecycleHook(value = Replay.class, propagateTo = ALL_DESCENDANTS)
 class TraceReplayProperties {
   private static final List<ReplayPath> CORPUS = PathFile.corpus();
@@ -48,6 +47,7 @@ class TraceReplayProperties {
   }
 
   @Property(shrinking = OFF)
+  @Tag("larger-when-exhaustive")
   @AddLifecycleHook(Walks.Tries.class)
   void theKernelReplaysTheNewStepsOfLongWalks(@ForAll("walks") Walks walks) {
     Replay.compare(walks);
@@ -55,6 +55,7 @@ class TraceReplayProperties {
 
   /// [SplicedCase] shrinks a failure.
   @Property(shrinking = OFF)
+  @Tag("larger-when-exhaustive")
   @AddLifecycleHook(SplicedCases.Tries.class)
   @PerProperty(Replay.MostCasesAreCompared.class)
   void specAndKernelAgreeInSplicedStates(@ForAll("splices") SplicedCases.Batch batch) {
@@ -62,6 +63,7 @@ class TraceReplayProperties {
   }
 
   @Property(tries = 10)
+  @Tag("seeded")
   void theKernelReplaysBehavioursOfARandomModel(@ForAll(supplier = Seeds.class) long seed) {
     RANDOM_MODEL.replay(60, seed);
   }
