@@ -74,8 +74,6 @@ record JvmOptions(int threads, int megabytes, boolean shortRun) {
     // file's buffer into a static pool twice, so two files of a later run in this JVM would share
     // one buffer.
     arguments.add("--finalization=disabled");
-    // TLC declares events for the flight recorder, which would load its metadata at every start.
-    arguments.add("-Djfr.unsupported.vm=true");
     if (shortRun) {
       arguments.add("-XX:TieredStopAtLevel=1");
     } else {

@@ -29,6 +29,9 @@ public final class ChildMain {
   private ChildMain() {}
 
   public static void main(String[] args) throws IOException, ReflectiveOperationException {
+    // TLC declares events for the flight recorder, which would load its metadata at every start.
+    // As an option of the JVM, this would keep a JVM with a recording from starting.
+    System.setProperty("jfr.unsupported.vm", "true");
     if (List.of(args).contains(REPAIR)) {
       TlcPatches.install();
     }

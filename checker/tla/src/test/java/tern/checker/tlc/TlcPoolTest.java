@@ -35,6 +35,21 @@ final class TlcPoolTest {
     assertTrue(new JvmOptions(2, 0, false).arguments().contains("--finalization=disabled"));
   }
 
+  @Test
+  @Tag("exhaustive")
+  void tlcRunsUnderAFlightRecording(@TempDir Path directory) throws IOException {
+    var module = Files.writeString(directory.resolve("Ring.tla"), RING);
+    var spec = new TlcSpec(module, "SPECIFICATION Spec\n");
+    var before = System.getProperty(OPTIONS, "");
+    System.setProperty(OPTIONS, before + " -XX:StartFlightRecording");
+    try {
+      var result = TlcRun.run(TlcJar.bundled(), spec, TlcOptions.workers(1));
+      assertTrue(result.verdict() instanceof Verdict.Holds, result.toString());
+    } finally {
+      System.setProperty(OPTIONS, before);
+    }
+  }
+
   /// A small heap forces full collections between the runs.
   @Test
   @Tag("exhaustive")
