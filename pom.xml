@@ -117,12 +117,6 @@
         <artifactId>jackson-databind</artifactId>
         <version>3.3.1</version>
       </dependency>
-      <!-- Inserts Tern's repairs into the bundled TLC; it has no dependencies. -->
-      <dependency>
-        <groupId>org.ow2.asm</groupId>
-        <artifactId>asm</artifactId>
-        <version>9.11.1</version>
-      </dependency>
       <!-- Reads the byte order mark of a user's text file, which the JDK does not; it has no dependencies. -->
       <dependency>
         <groupId>commons-io</groupId>

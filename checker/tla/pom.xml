@@ -40,11 +40,6 @@
       <groupId>commons-io</groupId>
       <artifactId>commons-io</artifactId>
     </dependency>
-    <!-- Repairs the bundled TLC, in TLC's own process. -->
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-    </dependency>
     <!-- TLC and SANY. -->
     <dependency>
       <groupId>de.hhu.stups</groupId>

@@ -16,7 +16,6 @@ import java.util.zip.CRC32;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import org.apache.commons.io.input.BOMInputStream;
-import org.objectweb.asm.ClassReader;
 import tern.tla.UserError;
 import tern.tla.support.TextFiles;
 
@@ -104,10 +103,9 @@ public record TlcJar(Path path) {
   }
 
   /// Returns the class path of the process that runs this TLC, without a spec's own jars. That
-  /// process reads modules with [TextFiles], and so needs Commons IO. It repairs TLC with ASM.
+  /// process reads modules with [TextFiles], and so needs Commons IO.
   public List<Path> childClassPath() {
-    return List.of(
-        path, origin(TlcJar.class), origin(BOMInputStream.class), origin(ClassReader.class));
+    return List.of(path, origin(TlcJar.class), origin(BOMInputStream.class));
   }
 
   private static Path origin(Class<?> type) {

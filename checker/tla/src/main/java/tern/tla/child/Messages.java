@@ -122,9 +122,13 @@ final class Messages {
         .toList();
   }
 
-  /// Whether the counterexample stutters in its last state.
-  static boolean stutters() {
-    return has(EC.TLC_STATE_PRINT3);
+  /// Returns the number, from 1, of the state in which TLC says that the counterexample stutters,
+  /// or 0 if it says no such thing.
+  static int stuttersIn() {
+    return with(EC.TLC_STATE_PRINT3)
+        .mapToInt(it -> (int) it.parameters().getLast() - 1)
+        .findFirst()
+        .orElse(0);
   }
 
   /// Returns the number, from 1, of the state that the counterexample loops back to, or 0 if it has

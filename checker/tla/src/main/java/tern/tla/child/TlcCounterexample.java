@@ -25,7 +25,15 @@ record TlcCounterexample(List<TLCState> states, int loop) {
   /// Returns a counterexample that consists of these states and ends in the loop that TLC has
   /// reported.
   static TlcCounterexample looping(List<TLCState> states) {
-    return new TlcCounterexample(states, Messages.stutters() ? states.size() : Messages.backTo());
+    int repeated = Messages.stuttersIn();
+    if (repeated == 0) {
+      return new TlcCounterexample(states, Messages.backTo());
+    }
+    // TLC's issue 1559: a loop that ends with its first state is reported as stuttering there.
+    return repeated < states.size()
+            && states.get(repeated - 1).fingerPrint() == states.getLast().fingerPrint()
+        ? new TlcCounterexample(states.subList(0, states.size() - 1), repeated)
+        : new TlcCounterexample(states, states.size());
   }
 
   void write(ITool tool, boolean nestsActions, ByteWriter out) {

@@ -1,75 +1,86 @@
 package tern.tla.child;
 
+import static java.lang.classfile.Opcode.IADD;
+import static java.lang.classfile.Opcode.IMUL;
+import static tern.tla.child.Patch.call;
+import static tern.tla.child.Patch.operator;
+import static tern.tla.child.Patch.result;
+import static tern.tla.child.Patch.test;
+
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 
-/// Inserts calls of [TlcRepairs] into classes of the bundled TLC. No call adds a branch, so the
-/// classes keep their stack maps.
+/// Restores the meaning of TLA+ where the bundled TLC computes a wrong result, by inserting calls
+/// of repairs into its classes. A number in a repair's comment is that of an issue of
+/// tlaplus/tlaplus.
 ///
 /// Classes are named by strings here, since a changed one must be defined before anything loads it.
 final class TlcPatches {
-  private static final String REPAIRS = "tern/tla/child/TlcRepairs";
-  private static final String VALUES = "tlc2/value/impl/";
-
-  /// The place of a repair that corrects a method's result, which it receives first.
-  private static final String RESULT = "return";
-
-  /// The place of a repair that replaces each multiplication.
-  private static final String PRODUCT = "*";
+  private static final String VALUE = "tlc2/value/impl/";
+  private static final String MODULE = "tlc2/module/";
+  private static final String LIVENESS = "tlc2/tool/liveness/";
+  private static final String TOOL = "tlc2/tool/impl/Tool";
+  private static final String LAZY_FUNCTION = VALUE + "FcnLambdaValue";
 
   /// For each package with a patch, a class that has none, and in whose name others can be defined.
   private static final List<String> NEIGHBOURS =
       List.of(
-          VALUES + "Applicable",
-          "tlc2/module/BuiltInModuleHelper",
+          VALUE + "Applicable",
+          MODULE + "BuiltInModuleHelper",
           "tlc2/tool/impl/SymbolNodeValueLookupProvider",
-          "tlc2/tool/liveness/ILiveCheck");
+          LIVENESS + "ILiveCheck");
 
   /// A class stands before those whose verification loads it.
   private static final List<Patch> PATCHES =
       List.of(
-          new Patch(VALUES + "FcnRcdValue", "deepCopy", RESULT, "withOwnDomain", List.of()),
-          new Patch(VALUES + "FcnLambdaValue", "toTuple", RESULT, "withUpdates", List.of(0)),
-          new Patch(
-              VALUES + "FcnLambdaValue", "toFcnRcd", "takeExcept", "updateByCopies", List.of()),
-          new Patch(VALUES + "SetOfFcnsValue", "equals", RESULT, "equalSets", List.of(0, 1)),
-          new Patch(VALUES + "OpLambdaValue", "apply", "eval", "evalLambda", List.of()),
-          new Patch("tlc2/module/TLC", "TLCEval", RESULT, "asSequence", List.of()),
-          new Patch("tlc2/tool/liveness/LNConj", "toDNF", PRODUCT, "product", List.of()),
-          new Patch(
-              "tlc2/tool/liveness/TBPar", "isLocallyConsistent", RESULT, "lacksFalse", List.of(0)),
-          new Patch("tlc2/tool/impl/Tool", "evalApplImpl", "setValue", "cacheIfFixed", List.of(5)));
-
-  /// A change to one method.
-  ///
-  /// @param place [#RESULT], [#PRODUCT], or the name of a method whose calls `repair` replaces
-  /// @param passed the parameters of `method` that `repair` also receives; 0 is `this`
-  private record Patch(
-      String owner, String method, String place, String repair, List<Integer> passed) {}
+          result(VALUE + "FcnRcdValue.deepCopy", "FunctionRepairs.withOwnDomain"),
+          result(VALUE + "SetOfTuplesValue.isFinite", "SetRepairs.isFinite", 0),
+          result(VALUE + "SetOfRcdsValue.isFinite", "SetRepairs.isFinite", 0),
+          result(VALUE + "SetOfFcnsValue.isFinite", "SetRepairs.isFinite", 0),
+          result(VALUE + "SetOfFcnsValue.equals", "SetRepairs.equalSets", 0, 1),
+          result(VALUE + "FcnLambdaValue.toTuple", "FunctionRepairs.withUpdates", 0),
+          call(VALUE + "FcnLambdaValue.toFcnRcd", "takeExcept(", "FunctionRepairs.updateByCopies"),
+          call(VALUE + "FcnLambdaValue.toFcnRcd", "elements(", "FunctionRepairs.arguments"),
+          call(VALUE + "OpLambdaValue.apply", "eval(", "EvaluationRepairs.evalLambda"),
+          result(VALUE + "MethodValue.apply", "SetRepairs.listedIfLast"),
+          operator(VALUE + "IntervalValue$Enumerator.nextElement", IADD, "NumberRepairs.sum"),
+          result(MODULE + "TLC.TLCEval", "FunctionRepairs.asSequence"),
+          result(MODULE + "Naturals.Divide", "NumberRepairs.quotient", 0, 1),
+          result(MODULE + "Integers.Divide", "NumberRepairs.quotient", 0, 1),
+          result(MODULE + "Sequences.isFinite", "SetRepairs.isFinite", 0),
+          result(MODULE + "Bags.BagIn", "SetRepairs.isInDomain", 0, 1),
+          operator(MODULE + "Bags.BagCardinality", IADD, "NumberRepairs.sum"),
+          operator(MODULE + "Bags.BagCup", IADD, "NumberRepairs.sum"),
+          operator(MODULE + "Bags.BagUnion", IADD, "NumberRepairs.sum"),
+          operator(MODULE + "Bags.BagOfAll", IADD, "NumberRepairs.sum"),
+          operator(LIVENESS + "LNConj.toDNF", IMUL, "LivenessRepairs.product"),
+          result(LIVENESS + "TBPar.isLocallyConsistent", "LivenessRepairs.lacksFalse", 0),
+          call(LIVENESS + "TableauNodePtrTable.getLoc", "grow(", "LivenessRepairs.keepSize"),
+          call(LIVENESS + "Liveness.processLiveness", "simplify(", "LivenessRepairs.positive"),
+          call(LIVENESS + "Liveness.astToLiveAppl", "hasRcd(", "LivenessRepairs.isApplied"),
+          call(TOOL + ".evalApplImpl", "setValue(", "EvaluationRepairs.cacheIfFixed", 5),
+          call(TOOL + ".evalApplImpl", "elements()", "SetRepairs.candidates", 1),
+          call(TOOL + ".evalApplImpl", "cons(", "EvaluationRepairs.bind", 4),
+          call(TOOL + ".evalImpl", "lookup(", "EvaluationRepairs.oldValue", 1, 4),
+          test(TOOL + ".getInitStatesAppl", LAZY_FUNCTION, "EvaluationRepairs.isItsBody"),
+          test(TOOL + ".getNextStatesApplSwitch", LAZY_FUNCTION, "EvaluationRepairs.isItsAction"),
+          test(TOOL + ".enabledApplImpl", LAZY_FUNCTION, "EvaluationRepairs.isItsAction"));
 
   private TlcPatches() {}
 
   /// Defines the changed classes. Fails if one has been loaded already.
   static void install() throws IOException, ReflectiveOperationException {
-    var owners = new LinkedHashSet<String>();
+    var byOwner = new LinkedHashMap<String, List<Patch>>();
     for (var patch : PATCHES) {
-      owners.add(patch.owner);
+      byOwner.computeIfAbsent(patch.owner(), _ -> new ArrayList<>()).add(patch);
     }
-    for (var owner : owners) {
-      try (var in = ClassLoader.getSystemResourceAsStream(owner + ".class")) {
-        var reader = new ClassReader(in);
-        var writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-        reader.accept(new ClassPatcher(owner, writer), 0);
-        lookupBeside(owner).defineClass(writer.toByteArray());
+    for (var entry : byOwner.entrySet()) {
+      try (var in = ClassLoader.getSystemResourceAsStream(entry.getKey() + ".class")) {
+        lookupBeside(entry.getKey())
+            .defineClass(ClassPatcher.patch(in.readAllBytes(), entry.getValue()));
       }
     }
   }
@@ -84,75 +95,5 @@ final class TlcPatches {
       }
     }
     throw new IllegalArgumentException(owner + " has no neighbour");
-  }
-
-  private static final class ClassPatcher extends ClassVisitor {
-    private final String owner;
-
-    ClassPatcher(String owner, ClassWriter writer) {
-      super(Opcodes.ASM9, writer);
-      this.owner = owner;
-    }
-
-    @Override
-    public MethodVisitor visitMethod(
-        int access, String name, String descriptor, String signature, String[] thrown) {
-      var writer = super.visitMethod(access, name, descriptor, signature, thrown);
-      for (var patch : PATCHES) {
-        if (patch.owner.equals(owner) && patch.method.equals(name)) {
-          return new MethodPatcher(patch, Type.getMethodType(descriptor), writer);
-        }
-      }
-      return writer;
-    }
-  }
-
-  private static final class MethodPatcher extends MethodVisitor {
-    private final Patch patch;
-    private final Type method;
-
-    MethodPatcher(Patch patch, Type method, MethodVisitor writer) {
-      super(Opcodes.ASM9, writer);
-      this.patch = patch;
-      this.method = method;
-    }
-
-    @Override
-    public void visitInsn(int opcode) {
-      if (patch.place.equals(PRODUCT) && opcode == Opcodes.IMUL) {
-        callRepair(Type.INT_TYPE, List.of(Type.INT_TYPE, Type.INT_TYPE));
-        return;
-      } else if (patch.place.equals(RESULT)
-          && opcode == method.getReturnType().getOpcode(Opcodes.IRETURN)) {
-        callRepair(method.getReturnType(), List.of(method.getReturnType()));
-      }
-      super.visitInsn(opcode);
-    }
-
-    @Override
-    public void visitMethodInsn(
-        int opcode, String receiver, String name, String descriptor, boolean isInterface) {
-      if (name.equals(patch.place)) {
-        var operands = new ArrayList<>(List.of(Type.getArgumentTypes(descriptor)));
-        operands.addFirst(Type.getObjectType(receiver));
-        callRepair(Type.getReturnType(descriptor), operands);
-      } else {
-        super.visitMethodInsn(opcode, receiver, name, descriptor, isInterface);
-      }
-    }
-
-    /// Calls the repair with the operands on the stack, and with the passed parameters.
-    private void callRepair(Type result, List<Type> operands) {
-      var parameters = new ArrayList<>(operands);
-      for (int slot : patch.passed) {
-        var type =
-            slot == 0 ? Type.getObjectType(patch.owner) : method.getArgumentTypes()[slot - 1];
-        super.visitVarInsn(type.getOpcode(Opcodes.ILOAD), slot);
-        parameters.add(type);
-      }
-      var descriptor = Type.getMethodDescriptor(result, parameters.toArray(new Type[0]));
-      super.visitMethodInsn(
-          Opcodes.INVOKESTATIC, REPAIRS, patch.repair, descriptor, /* isInterface= */ false);
-    }
   }
 }

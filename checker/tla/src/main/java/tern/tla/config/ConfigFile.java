@@ -81,11 +81,12 @@ public final class ConfigFile {
       return sign.is("<-");
     }
 
-    /// Whether the value has a minus sign, a sequence or an interval, none of which TLC can read in
-    /// a configuration.
+    /// Whether the value has a minus sign, a sequence, an interval or an escape in a string, none
+    /// of which TLC can read in a configuration.
     public boolean needsOperator() {
       return sign.is("=")
-          && value.stream().anyMatch(it -> it.is("<<") || it.is("..") || it.isNegative());
+          && value.stream()
+              .anyMatch(it -> it.is("<<") || it.is("..") || it.isNegative() || it.hasEscape());
     }
 
     /// Whether this is an assignment with `=` that TLC itself can read.

@@ -34,6 +34,10 @@ public record ConfigToken(Kind kind, String text, int line, int start) {
     return kind == Kind.NUMBER && text.startsWith("-");
   }
 
+  boolean hasEscape() {
+    return kind == Kind.STRING && text.contains("\\");
+  }
+
   /// Returns the text without its minus sign.
   String unsigned() {
     return isNegative() ? text.substring(1) : text;

@@ -68,6 +68,12 @@ final class ConstantNamesTest {
   }
 
   @Test
+  void anEscapeInAStringMeansWhatItDoesInAModule() throws IOException {
+    var escaped = "\"C:\\\\a\\tb\"";
+    assertEquals(escaped, valueOf("Range", spec("N = 3; Range = " + escaped)));
+  }
+
+  @Test
   void theLastValueCountsWhateverItsForm() throws IOException {
     assertEquals("{2}", valueOf("Range", spec("N = 3; Range = {-1}; Range = {2}")));
   }

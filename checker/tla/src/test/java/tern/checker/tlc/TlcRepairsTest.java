@@ -1,7 +1,9 @@
 package tern.checker.tlc;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -115,6 +117,61 @@ final class TlcRepairsTest {
         Spec == x = 0 /\\ [][x' = 1 - x]_x
         Claim == Lossy ~> x = 5
         """),
+    UPDATED_GUARD(
+        Verdict.InvariantViolated.class,
+        INVARIANT,
+        """
+        Yes == [n \\in 1..2 |-> n \\in x]
+        Spec == x = {2} /\\ [][(\\A n \\in 1..2 : [Yes EXCEPT ![1] = TRUE][n]) /\\ x' = {}]_x
+        Claim == x # {}
+        """),
+    PRIMED_GUARD(
+        Verdict.Holds.class,
+        INVARIANT,
+        """
+        VARIABLE y
+        Fits == [n \\in 1..2 |-> x <= 2]
+        Spec == x = 0 /\\ y = 0 /\\ [][x' = x + 1 /\\ Fits'[1] /\\ UNCHANGED y]_<<x, y>>
+        Claim == x <= 2
+        """),
+    UPDATED_GUARD_OF_AN_INITIAL_STATE(
+        Verdict.InvariantViolated.class,
+        INVARIANT,
+        """
+        Init == \\E v \\in 0..1 : [[n \\in Nat |-> n = 0] EXCEPT ![1] = TRUE][v] /\\ x = v
+        Spec == Init /\\ [][UNCHANGED x]_x
+        Claim == x = 0
+        """),
+    UPDATED_FUNCTION_IN_A_PROPERTY(
+        Verdict.TemporalViolated.class,
+        PROPERTY,
+        """
+        Spec == x = 0 /\\ [][UNCHANGED x]_x
+        Claim == <>[[n \\in Nat |-> TRUE] EXCEPT ![1] = FALSE][1] \\/ <>(x = 1)
+        """),
+    NEGATED_PREMISE(
+        Verdict.Holds.class,
+        PROPERTY,
+        """
+        Next == x = "new" /\\ x' \\in {"done", "cancelled"}
+        Spec == x = "new" /\\ [][Next]_x /\\ WF_x(Next)
+        Claim == (x = "new" /\\ ~<>(x = "cancelled")) ~> x = "done"
+        """),
+    TEMPORAL_PREMISE_OF_AN_ASSUMPTION(
+        Verdict.Holds.class,
+        PROPERTY,
+        """
+        Spec == x = 0 /\\ [][x' = 1]_x /\\ ([](x < 2) ~> x = 1)
+        Claim == <>(x = 1)
+        """),
+    RING_OF_96(
+        Verdict.TemporalViolated.class,
+        PROPERTY,
+        """
+        Next == x' = (x + 1) % 96
+        Spec == x = 0 /\\ [][Next]_x /\\ WF_x(Next)
+        Claim == \\E k \\in 0..9 : <>[](x # k)
+        """),
     MANY_FAIRNESS_CONDITIONS(
         Verdict.Failed.class,
         PROPERTY,
@@ -152,6 +209,42 @@ final class TlcRepairsTest {
     var verdict = verdict(Specs.TLC, it);
     assertEquals(it.right, verdict.getClass(), verdict::toString);
     assertNotEquals(verdict, verdict(unrepaired, it));
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void theDivisionOfNaturalsRoundsDown() throws IOException {
+    var text =
+        """
+        ---- MODULE Floor ----
+        EXTENDS Naturals
+        VARIABLE x
+        Spec == x = 0 /\\ [][x' = (x - 1) \\div 2]_x
+        Claim == x >= 0
+        ====
+        """;
+    var module = Files.writeString(directory.resolve("Floor.tla"), text);
+    var spec = new TlcSpec(module, "SPECIFICATION Spec " + INVARIANT);
+    var options = TlcOptions.workers(1);
+    assertInstanceOf(
+        Verdict.InvariantViolated.class, TlcRun.run(Specs.TLC, spec, options).verdict());
+    assertInstanceOf(Verdict.Holds.class, TlcRun.run(unrepaired, spec, options).verdict());
+  }
+
+  @Test
+  void aLoopThatEndsWithItsFirstStateIsNoStuttering() throws IOException {
+    var spec =
+        Specs.own(
+            directory,
+            """
+            Turn == x' = (x + 1) % 3
+            Spec == x = 0 /\\ [][Turn]_x /\\ WF_x(Turn)
+            Claim == ~(x = 2 ~> x = 0)
+            """,
+            PROPERTY);
+    var verdict = TlcRun.run(Specs.TLC, spec, TlcOptions.workers(1)).verdict();
+    var lasso = assertInstanceOf(Verdict.TemporalViolated.class, verdict).behaviour();
+    assertEquals(3, lasso.steps().size() - requireNonNull(lasso.loop()).backTo());
   }
 
   @Test
