@@ -14,7 +14,7 @@ import tern.tla.support.TextFiles;
 import tern.tla.wire.Fault;
 
 /// Adds advice to TLC's errors about a missing module, a Unicode operator, or a PlusCal algorithm
-/// without its translation. It also rewords the errors in [ValueModules].
+/// without its translation. It also rewords the errors in [ValueModules], and adds [VersionAdvice].
 public final class ParseAdvice {
   private static final Pattern MISSING_MODULE =
       Pattern.compile("Cannot find source file for module (\\w+)");
@@ -41,7 +41,7 @@ public final class ParseAdvice {
         forUnicode(fault)
             .or(() -> forMissingModule(fault))
             .or(() -> forUntranslated(fault, module, tlc))
-            .orElse(fault);
+            .orElseGet(() -> new VersionAdvice(module, tlc).addTo(fault));
     return advised.equals(failure.fault()) ? failure : new TlcException(advised, failure.state());
   }
 

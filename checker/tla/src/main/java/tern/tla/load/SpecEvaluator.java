@@ -230,7 +230,8 @@ public final class SpecEvaluator implements AutoCloseable {
       var input = new TlcInput(module, library, tlc);
       try {
         var service = SpecService.open(tlc, input.spec(config.without(ConfigFile.IGNORED)), 1);
-        service.rewordFaults(new ValueModules(config)::translate);
+        var values = new ValueModules(config);
+        service.rewordFaults(it -> new VersionAdvice(module, tlc).addTo(values.translate(it)));
         running = new Running(input, service);
       } catch (TlcException e) {
         throw ParseAdvice.addTo(e, module, config, tlc);

@@ -160,13 +160,16 @@ public final class TemporalCheck implements AutoCloseable {
     return asked.stream().map(List::of).toList();
   }
 
-  private static Answer answer(TlcResult result) {
+  private Answer answer(TlcResult result) {
     return switch (result.verdict()) {
       case Verdict.Holds _ -> new Answer.Holds();
       case Verdict.InvariantViolated it -> new Answer.Violated(it.behaviour());
       case Verdict.StepPropertyViolated it -> new Answer.Violated(it.behaviour());
       case Verdict.TemporalViolated it -> new Answer.Violated(it.behaviour());
-      case Verdict.Failed it -> undecided(it.fault(), obstacle(it.fault()));
+      case Verdict.Failed it -> {
+        var advice = new VersionAdvice(spec.module(), spec.tlc()).forProperty(it.fault());
+        yield new Answer.Undecided(excerpt(it.fault()) + advice, obstacle(it.fault()));
+      }
       default -> undecided("TLC gave no verdict", Obstacle.ERROR);
     };
   }
@@ -181,8 +184,12 @@ public final class TemporalCheck implements AutoCloseable {
   }
 
   private static Answer undecided(@Nullable Object reason, Obstacle obstacle) {
+    return new Answer.Undecided(excerpt(reason), obstacle);
+  }
+
+  private static String excerpt(@Nullable Object reason) {
     var text = PREAMBLE.matcher(String.valueOf(reason)).replaceAll("");
-    return new Answer.Undecided(Excerpt.of(text, MAX_ERROR).replaceFirst("\\.$", ""), obstacle);
+    return Excerpt.of(text, MAX_ERROR).replaceFirst("\\.$", "");
   }
 
   /// Stops TLC. The properties without an answer stay undecided.
