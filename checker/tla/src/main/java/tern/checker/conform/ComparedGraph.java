@@ -115,7 +115,7 @@ final class ComparedGraph<S, E> {
     } catch (ExplorationException e) {
       return failing(new ReplayFailure.Throws<>(Objects.requireNonNull(e.getCause())));
     } catch (TlcException e) {
-      if (e.fault().kind() == Fault.Kind.SYSTEM) {
+      if (e.fault().kind() == Fault.Kind.SYSTEM || e.fault().kind() == Fault.Kind.AMBIGUITY) {
         throw e;
       }
       return failing(new ReplayFailure.Differs<>(side.comparer.unevaluated(number, e.fault())));

@@ -2,6 +2,7 @@ package tern.tla.child;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -147,7 +148,9 @@ final class LoadedSpec {
     out.writeCount(actions.size());
     TlcEncoder encoder = new TlcEncoder();
     encoder.begin(out);
-    actions.forEach(action -> action.write(out, encoder));
+    var names = new HashMap<String, ModelValues>(); // the parent tells the calls of an action apart
+    actions.forEach(
+        it -> it.write(out, encoder, names.computeIfAbsent(it.name(), _ -> new ModelValues())));
   }
 
   /// Writes the roles of the operators in the next-state relation, those around each action, the

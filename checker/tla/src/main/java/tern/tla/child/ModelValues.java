@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tern.tla.wire.Fault;
 import tern.tla.wire.SpecLocation;
 import tla2sany.semantic.StringNode;
-import tlc2.tool.TLCState;
 import tlc2.value.impl.ModelValue;
 import tlc2.value.impl.StringValue;
 import tlc2.value.impl.Value;
@@ -20,17 +20,22 @@ import util.UniqueString;
 /// Keeps model values and strings apart, although the parent JVM has a string for both.
 ///
 /// Different values stay different as long as each name is of one kind wherever it is a key, and of
-/// one kind everywhere else. So a record field may have the name of a model value. The tables are
-/// static, as TLC's table of model values is.
+/// one kind everywhere else. So a record field may have the name of a model value. An instance
+/// records the names in some values. That of the states is static, as TLC's table of model values
+/// is.
 final class ModelValues {
-  /// The kind of each name that has been sent as a key.
-  private static final Map<String, Kind> KEYS = new ConcurrentHashMap<>();
-
-  /// The kind of each name that has been sent in any other place.
-  private static final Map<String, Kind> OTHERS = new ConcurrentHashMap<>();
+  /// The names in all states that have been sent.
+  static final ModelValues IN_STATES = new ModelValues();
 
   private static final Map<String, ModelValue> DECLARED = new ConcurrentHashMap<>();
   private static final Set<String> SPEC_STRINGS = ConcurrentHashMap.newKeySet();
+  private static volatile @Nullable StateScan scan;
+
+  /// The kind of each name that has been sent as a key.
+  private final Map<String, Kind> keys = new ConcurrentHashMap<>();
+
+  /// The kind of each name that has been sent in any other place.
+  private final Map<String, Kind> others = new ConcurrentHashMap<>();
 
   /// The kind of value that a name stands for in TLC.
   enum Kind {
@@ -45,19 +50,18 @@ final class ModelValues {
     OTHER
   }
 
-  private ModelValues() {}
-
   /// Forgets the names of the previous job.
   static void forget() {
-    Stream.of(KEYS, OTHERS, DECLARED).forEach(Map::clear);
+    Stream.of(IN_STATES.keys, IN_STATES.others, DECLARED).forEach(Map::clear);
     SPEC_STRINGS.clear();
+    scan = null;
   }
 
   /// Notes that a name is sent to the parent.
   ///
   /// @throws FaultException if the name has been sent for a value of the other kind
-  static void send(UniqueString name, Kind kind, Place place) {
-    Map<String, Kind> sent = place == Place.KEY ? KEYS : OTHERS;
+  void send(UniqueString name, Kind kind, Place place) {
+    Map<String, Kind> sent = sentAt(place);
     Kind known = sent.get(name.toString());
     if (known == null) {
       known = sent.putIfAbsent(name.toString(), kind);
@@ -67,18 +71,22 @@ final class ModelValues {
     }
   }
 
+  private Map<String, Kind> sentAt(Place place) {
+    return place == Place.KEY ? keys : others;
+  }
+
   /// Prepares [#receive] for the spec that TLC has loaded.
   ///
   /// @param used the definitions whose strings may occur in a state
-  static void declare(SpecTree used, SpecLocation location) {
+  static void declare(LoadedSpec spec, SpecTree used, SpecLocation location) {
     if (ModelValue.mvs == null || ModelValue.mvs.length == 0) {
       return;
     }
+    scan = new StateScan(spec);
     Stream.of(ModelValue.mvs).forEach(model -> DECLARED.put(model.val.toString(), model));
     used.nodes()
         .filter(StringNode.class::isInstance)
         .forEach(string -> SPEC_STRINGS.add(((StringNode) string).getRep().toString()));
-    Stream.of(TLCState.Empty.getVars()).forEach(it -> SPEC_STRINGS.add(it.getName().toString()));
     try {
       String config = Files.readString(Path.of(location.config() + ".cfg"));
       DECLARED.keySet().stream()
@@ -89,26 +97,30 @@ final class ModelValues {
     }
   }
 
-  /// Returns the model value that a string from the parent names, or else the string.
+  /// Returns the model value that a string from the parent names, or else the string. If the spec
+  /// has both, the one that its states have at this place is meant.
   ///
-  /// @throws FaultException if the spec has both
-  static Value receive(String name) {
+  /// @throws FaultException if the states have both, or are too many to tell
+  static Value receive(StringValue string, Place place) {
+    StateScan states = scan;
+    String name = string.val.toString();
     ModelValue model = DECLARED.get(name);
-    if (model == null) {
-      return new StringValue(UniqueString.uniqueStringOf(name));
+    if (states == null || model == null) {
+      return string;
     }
-    if (SPEC_STRINGS.contains(name)
-        || KEYS.get(name) == Kind.STRING
-        || OTHERS.get(name) == Kind.STRING) {
+    Map<String, Kind> sent = IN_STATES.sentAt(place);
+    if (!sent.containsKey(name)
+        && SPEC_STRINGS.contains(name)
+        && !states.sendUntil(() -> sent.containsKey(name))) {
       throw ambiguous(name);
     }
-    return model;
+    return sent.get(name) == Kind.STRING ? string : model;
   }
 
   private static FaultException ambiguous(String name) {
     String message =
         "the spec has both the model value %s and the string or field \"%1$s\", which are the same in Java: give the model value another name in the .cfg file"
             .formatted(name);
-    return new FaultException(Fault.Kind.CONFIG, message);
+    return new FaultException(Fault.Kind.AMBIGUITY, message);
   }
 }

@@ -22,9 +22,14 @@ record NamedAction(
   }
 
   void write(ByteWriter out, TlcEncoder encoder) {
+    write(out, encoder, new ModelValues());
+  }
+
+  /// Writes the call, and records the names in its parameters in `names`.
+  void write(ByteWriter out, TlcEncoder encoder, ModelValues names) {
     out.writeString(name);
     out.writeCount(parameters.size());
-    parameters.forEach(encoder::write);
+    parameters.forEach(it -> encoder.write(it, names));
   }
 
   @Override

@@ -69,7 +69,7 @@ final class OmittedValues {
   /// Returns TLC's value for a string from the parent.
   Value receive(String text) {
     if (!Placeholder.isPlaceholder(text)) {
-      return ModelValues.receive(text);
+      return new StringValue(text);
     }
     var use = new Use(text);
     if (needsAll) {

@@ -371,7 +371,7 @@ final class RequestHandler {
   }
 
   private TLCState state(TlcDecoder decoder) {
-    RecordValue record = (RecordValue) decoder.read().toRcd();
+    RecordValue record = decoder.readState();
     TLCState state = TLCState.Empty.createEmpty();
     for (int i = 0; i < record.names.length; i++) {
       UniqueString name = record.names[i];

@@ -31,7 +31,7 @@ final class Service {
     Messages.listen();
     this.spec = LoadedSpec.read(location, threads);
     var used = UsedDefinitions.of(spec.tool(), location).tree();
-    ModelValues.declare(used, location);
+    ModelValues.declare(spec, used, location);
     StateLevel.refuseIfIgnored(used);
   }
 

@@ -3,14 +3,21 @@ package tern.tla.child;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import tern.checker.value.ByteReader;
 import tern.checker.value.Tag;
+import tern.tla.child.ModelValues.Place;
 import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.FcnRcdValue;
 import tlc2.value.impl.IntValue;
+import tlc2.value.impl.ModelValue;
+import tlc2.value.impl.RecordValue;
 import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.StringValue;
 import tlc2.value.impl.TupleValue;
 import tlc2.value.impl.Value;
 import tlc2.value.impl.ValueVec;
+import util.UniqueString;
 
 /// Decodes values from the parent directly into normalised TLC values. [Tag] describes the format.
 ///
@@ -28,7 +35,7 @@ final class TlcDecoder {
   final List<Value> composites = new ArrayList<>();
 
   TlcDecoder(ByteReader in) {
-    this(in, ModelValues::receive);
+    this(in, StringValue::new);
   }
 
   TlcDecoder(ByteReader in, Function<String, Value> valueOfString) {
@@ -36,7 +43,26 @@ final class TlcDecoder {
     this.valueOfString = valueOfString;
   }
 
+  /// Reads a state. A variable may have the name of a model value.
+  RecordValue readState() {
+    Value state = read();
+    if (state instanceof FcnRcdValue function) {
+      var names = Stream.of(function.domain).map(TlcDecoder::nameOf).toArray(UniqueString[]::new);
+      return new RecordValue(names, function.values, /* isNorm= */ false);
+    }
+    return (RecordValue) state.toRcd();
+  }
+
+  /// Returns the text of a string, or the name of a model value.
+  static UniqueString nameOf(Value name) {
+    return name instanceof ModelValue model ? model.val : ((StringValue) name).val;
+  }
+
   Value read() {
+    return read(Place.OTHER);
+  }
+
+  private Value read(Place place) {
     int tag = in.readByte();
     return switch (tag) {
       case Tag.FALSE -> BoolValue.ValFalse;
@@ -45,9 +71,9 @@ final class TlcDecoder {
       case Tag.NEW_STRING -> {
         Value string = valueOfString.apply(in.readString());
         strings.add(string);
-        yield string;
+        yield received(string, place);
       }
-      case Tag.OLD_STRING -> strings.get(in.readCount());
+      case Tag.OLD_STRING -> received(strings.get(in.readCount()), place);
       case Tag.TUPLE -> {
         Value[] elements = readAll(in.readCount());
         yield elements.length == 0 ? TupleValue.EmptyTuple : remember(new TupleValue(elements));
@@ -61,7 +87,7 @@ final class TlcDecoder {
         int size = in.readCount();
         int number = domains.size();
         domains.add(PLACEHOLDER);
-        Domain domain = Domain.of(readAll(size));
+        Domain domain = Domain.of(readAll(size, Place.KEY));
         domains.set(number, domain);
         yield remember(domain.function(readAll(size)));
       }
@@ -74,10 +100,18 @@ final class TlcDecoder {
     };
   }
 
+  private static Value received(Value value, Place place) {
+    return value instanceof StringValue string ? ModelValues.receive(string, place) : value;
+  }
+
   private Value[] readAll(int size) {
+    return readAll(size, Place.OTHER);
+  }
+
+  private Value[] readAll(int size, Place place) {
     Value[] values = new Value[size];
     for (int i = 0; i < size; i++) {
-      values[i] = read();
+      values[i] = read(place);
     }
     return values;
   }

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import tern.checker.value.ByteWriter;
 import tern.checker.value.Tag;
 import tern.tla.child.ModelValues.Kind;
@@ -29,8 +30,8 @@ import util.UniqueString;
 /// TLC's order, and the parent sorts them. A model value is written as a string; see [ModelValues].
 ///
 /// A value that the parent already has is written as a back-reference. This applies to objects that
-/// were decoded from the request being answered, or written earlier in the same message; they are
-/// compared by identity.
+/// were decoded from the request being answered, or written in a state of the same message; they
+/// are compared by identity.
 final class TlcEncoder {
   private static final int MAX_CACHED_DOMAINS = 10_000;
 
@@ -53,7 +54,8 @@ final class TlcEncoder {
   /// The index of the domain of the variables in this message, or `ABSENT` before the first state.
   private int stateDomain = ABSENT;
 
-  private boolean isInChoice;
+  /// Records the names in the value that is being written; null if they need not be kept apart.
+  private @Nullable ModelValues names;
 
   /// The cached data for encoding the domain of a TLA+ function.
   private static final class Keys {
@@ -98,8 +100,7 @@ final class TlcEncoder {
   void beginReply(ByteWriter to, TlcDecoder request) {
     begin(to);
     for (Value name : request.strings) {
-      strings.put(
-          name instanceof ModelValue model ? model.val : ((StringValue) name).val, stringCount++);
+      strings.put(TlcDecoder.nameOf(name), stringCount++);
     }
     domainCount = request.domains.size();
     for (Value composite : request.composites) {
@@ -110,22 +111,27 @@ final class TlcEncoder {
     }
   }
 
+  /// Writes a value that is not a state. The parent never sends it back, so its names must differ
+  /// only from each other.
   void write(IValue value) {
-    write(value, Place.OTHER);
+    write(value, new ModelValues());
   }
 
-  /// Writes a value that a step has chosen. The parent never sends it back, so its model values may
-  /// have the names of strings.
+  /// Writes a value that a step has chosen. Its model values may have the names of its strings.
   void writeChoice(IValue value) {
-    isInChoice = true;
-    try {
-      write(value);
-    } finally {
-      isInChoice = false;
-    }
+    write(value, /* names= */ null);
   }
 
-  private void write(IValue value, Place place) {
+  void write(IValue value, @Nullable ModelValues names) {
+    this.names = names;
+    writePart(value);
+  }
+
+  private void writePart(IValue value) {
+    writePart(value, Place.OTHER);
+  }
+
+  private void writePart(IValue value, Place place) {
     switch (value) {
       case BoolValue bool -> out.writeByte(bool.getVal() ? Tag.TRUE : Tag.FALSE);
       case IntValue number -> writeInt(number.val);
@@ -152,7 +158,7 @@ final class TlcEncoder {
       }
     }
     for (UniqueString variable : variables) {
-      write(state.lookup(variable));
+      write(state.lookup(variable), ModelValues.IN_STATES);
     }
     compositeCount++; // the parent counts the record, although nothing refers back to it
   }
@@ -171,9 +177,9 @@ final class TlcEncoder {
       case FcnRcdValue function -> writeFunction(function);
       default -> {
         if (value.toFcnRcd() instanceof FcnRcdValue function) {
-          write(function);
+          writePart(function);
         } else if (value.toSetEnum() instanceof SetEnumValue set) {
-          write(set);
+          writePart(set);
         } else {
           throw unknown(value);
         }
@@ -187,8 +193,8 @@ final class TlcEncoder {
   }
 
   private void writeName(UniqueString name, Kind kind, Place place) {
-    if (!isInChoice) {
-      ModelValues.send(name, kind, place);
+    if (names != null) {
+      names.send(name, kind, place);
     }
     writeString(name);
   }
@@ -223,7 +229,7 @@ final class TlcEncoder {
     out.writeByte(Tag.SET);
     out.writeCount(size);
     for (int i = 0; i < size; i++) {
-      write(elements.elementAt(i));
+      writePart(elements.elementAt(i));
     }
     remember(set, size);
   }
@@ -233,7 +239,7 @@ final class TlcEncoder {
     out.writeByte(Tag.TUPLE);
     out.writeCount(elements.length);
     for (Value element : elements) {
-      write(element);
+      writePart(element);
     }
     remember(tuple, elements.length);
   }
@@ -260,7 +266,7 @@ final class TlcEncoder {
     } else {
       beginNewDomain(keys);
       for (int index : keys.order) {
-        write(domain[index], Place.KEY);
+        writePart(domain[index], Place.KEY);
       }
     }
     writeValues(function, keys, function.values);
@@ -283,7 +289,9 @@ final class TlcEncoder {
 
   /// Writes the head of a domain whose keys follow.
   private void beginNewDomain(Keys keys) {
-    keys.lastMessage = message;
+    if (isInState()) {
+      keys.lastMessage = message;
+    }
     keys.backReference = domainCount++;
     out.writeByte(Tag.NEW_DOMAIN);
     out.writeCount(keys.order.length);
@@ -292,7 +300,7 @@ final class TlcEncoder {
   /// Writes the values of a function whose domain has been written.
   private void writeValues(Value function, Keys keys, Value[] values) {
     for (int index : keys.order) {
-      write(values[index]);
+      writePart(values[index]);
     }
     remember(function, values.length);
   }
@@ -300,8 +308,17 @@ final class TlcEncoder {
   /// Gives a composite value its index for back-references. An empty value has none.
   private void remember(Value value, int size) {
     if (size > 0) {
-      composites.put(value, compositeCount++);
+      if (isInState()) {
+        composites.put(value, compositeCount);
+      }
+      compositeCount++;
     }
+  }
+
+  /// Whether a state is being written. A back-reference from a state to any other value would leave
+  /// the names in that value unrecorded.
+  private boolean isInState() {
+    return ModelValues.IN_STATES.equals(names);
   }
 
   private Keys keysOfRecord(RecordValue record) {
@@ -316,7 +333,7 @@ final class TlcEncoder {
             case StringValue string -> string.val;
             case ModelValue model -> model.val.toString(); // unequal to the key of a string
             case IntValue number -> number.val;
-            default -> TlcValues.toValue(domain[i]);
+            default -> TlcValues.toValue(domain[i], names);
           };
     }
     return cachedKeys(List.of(keys));

@@ -1,5 +1,6 @@
 package tern.tla.child;
 
+import org.jspecify.annotations.Nullable;
 import tern.checker.value.ByteWriter;
 import tern.checker.value.Value;
 import tern.checker.value.ValueDecoder;
@@ -10,11 +11,12 @@ import util.UniqueString;
 final class TlcValues {
   private TlcValues() {}
 
-  static Value toValue(IValue value) {
+  /// Converts a value, and records its names in `names` unless that is null.
+  static Value toValue(IValue value, @Nullable ModelValues names) {
     ByteWriter out = new ByteWriter();
     TlcEncoder encoder = new TlcEncoder();
     encoder.begin(out);
-    encoder.write(value);
+    encoder.write(value, names);
     return ValueDecoder.decode(out.toByteArray());
   }
 

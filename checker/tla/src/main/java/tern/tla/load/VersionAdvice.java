@@ -27,8 +27,7 @@ record VersionAdvice(Path module, TlcJar tlc) {
           new Rule(
               "cannot handle the temporal formula",
               "write the formula without labels and without operators that have parameters"),
-          new Rule(
-              "actions must be of forms", "write a \\A over specifications as a conjunction"),
+          new Rule("actions must be of forms", "write a \\A over specifications as a conjunction"),
           new Rule(
               "unable to fingerprint.*Attempted to (check equality|compare)",
               "give each variable values of one type"));
@@ -53,7 +52,10 @@ record VersionAdvice(Path module, TlcJar tlc) {
     if (unassigned.find() && !fault.spots().isEmpty()) {
       var variable = unassigned.group(1);
       if (textFrom(fault.spots().getLast()).matches(variable + "'?\\s*\\\\subseteq\\b.*")) {
-        return reworded(fault, "this TLC cannot choose %s by \\subseteq: write \\in SUBSET instead".formatted(variable));
+        return reworded(
+            fault,
+            "this TLC cannot choose %s by \\subseteq: write \\in SUBSET instead"
+                .formatted(variable));
       }
     }
     return fault;
@@ -75,7 +77,8 @@ record VersionAdvice(Path module, TlcJar tlc) {
   /// Returns the rest of the line at a position, or "" if its module is not beside the root module.
   private String textFrom(Fault.Spot spot) {
     try {
-      var text = TextFiles.decode(Files.readAllBytes(module.resolveSibling(spot.module() + ".tla")));
+      var text =
+          TextFiles.decode(Files.readAllBytes(module.resolveSibling(spot.module() + ".tla")));
       var line = text.lines().skip(spot.line() - 1L).findFirst().orElse("");
       return line.substring(Math.min(spot.column() - 1, line.length()));
     } catch (IOException _) {

@@ -18,6 +18,8 @@ public record Fault(Kind kind, String message, List<Spot> spots) {
     PARSE,
     /// The configuration is invalid or does not match the spec.
     CONFIG,
+    /// A model value and a string have one name, so Tern cannot tell them apart, although TLC can.
+    AMBIGUITY,
     /// An expression cannot be evaluated.
     EVALUATION,
     /// An `Assert` of the spec failed.

@@ -78,7 +78,7 @@ final class ModelValuesTest {
   }
 
   @Test
-  void aStringFromJavaBecomesTheModelValueUnlessTheSpecHasBoth() throws IOException {
+  void aStringFromJavaBecomesTheModelValue() throws IOException {
     String definitions =
         """
         CONSTANTS Nodes, None, Typed, Others, Text
@@ -103,11 +103,48 @@ final class ModelValuesTest {
           List.of(List.of(new TraceStep(take, state("a", "{b, <<b>>}")))),
           spec.expand(List.of(state("a", "None"))));
       assertEquals(List.of(state("None", "None")), spec.initialStates());
-      for (String name : List.of("literal", "field", "quoted")) {
-        assertAmbiguous(name, () -> spec.expand(List.of(state(name, "None"))));
+      for (String name : List.of("literal", "field", "quoted")) { // no state has these strings
+        assertEquals(1, spec.expand(List.of(state(name, "None"))).getFirst().size());
       }
       assertAmbiguous("field", () -> spec.constant("Keys"));
       assertAmbiguous("None", () -> spec.constant("Computed"));
+    }
+  }
+
+  @Test
+  void aNameHasTheKindThatTheStatesGiveItAtItsPlace() throws IOException {
+    String definitions =
+        """
+        CONSTANTS None, Text, X, Server
+        Step(mode) ==
+          \\/ x.n = 0 /\\ x' = [n |-> 1, server |-> <<Server, None, "text", X :> 0>>]
+          \\/ x.n = 1 /\\ x.server = <<Server, None, "text", X :> 0>> /\\ x' = [n |-> 2]
+        Spec == x = [n |-> 0] /\\ [][\\E mode \\in {"none"} : Step(mode)]_x
+        Mode == "none"
+        """;
+    var names = "CONSTANTS None = none Text = text X = x Server = server";
+    try (var spec = SpecService.open(Specs.TLC, Specs.own(directory, definitions, names), 1)) {
+      assertEquals(Value.of("none"), spec.constant("Mode"));
+      var state =
+          ValueReader.parse("[x |-> [n |-> 1, server |-> <<server, none, text, [x |-> 0]>>]]");
+      var step = new ActionCall("Step", List.of(Value.of("none")));
+      assertEquals(
+          List.of(List.of(new TraceStep(step, ValueReader.parse("[x |-> [n |-> 2]]")))),
+          spec.expand(List.of(state)));
+    }
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aNameIsRefusedIfTheStatesAreTooManyToTellItsKind() throws IOException {
+    String definitions =
+        """
+        CONSTANT None
+        Spec == x = 0 /\\ [][x' = IF x < 1000000 THEN x + 1 ELSE "none"]_x
+        """;
+    var own = Specs.own(directory, definitions, "CONSTANT None = none");
+    try (var spec = SpecService.open(Specs.TLC, own, 1)) {
+      assertAmbiguous("none", () -> spec.expand(List.of(ValueReader.parse("[x |-> none]"))));
     }
   }
 

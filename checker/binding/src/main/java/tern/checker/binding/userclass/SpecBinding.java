@@ -143,12 +143,14 @@ public final class SpecBinding extends UserBinding {
       var _ = machine.steps(last);
     }
     var _ = machine.predicates().violatedIn(last);
-    var headline = "✗ TLC cannot evaluate the spec after " + Text.count(path.length(), "step");
+    var after = " after " + Text.count(path.length(), "step");
     return machine
         .errors()
         .in(last)
         .map(it ->
-            ClassTrace.violating(
-                this, path, new TraceEnd.Finite(), List.of(headline, "  " + Plain.of(it))));
+            List.of(
+                "✗ " + SpecRequests.headline(it) + after,
+                "  " + Plain.of(String.valueOf(it.getMessage()))))
+        .map(lines -> ClassTrace.violating(this, path, new TraceEnd.Finite(), lines));
   }
 }

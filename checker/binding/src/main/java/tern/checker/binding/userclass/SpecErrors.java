@@ -10,7 +10,7 @@ import tern.checker.value.SpecState;
 /// The errors in evaluating a spec. The first one ends the search. To draw its trace, and to find
 /// the violations beside it, Tern then has to tolerate errors. This class is thread-safe.
 final class SpecErrors {
-  private final Map<SpecState, String> tolerated = new ConcurrentHashMap<>();
+  private final Map<SpecState, InvalidProtocolException> tolerated = new ConcurrentHashMap<>();
   private volatile boolean isTolerant;
 
   void tolerate() {
@@ -25,13 +25,13 @@ final class SpecErrors {
       if (!isTolerant) {
         throw e;
       }
-      tolerated.putIfAbsent(state, String.valueOf(e.getMessage()));
+      tolerated.putIfAbsent(state, e);
       return fallback.get();
     }
   }
 
-  /// Returns the message of the first error that has been tolerated in a state.
-  Optional<String> in(SpecState state) {
+  /// Returns the first error that has been tolerated in a state.
+  Optional<InvalidProtocolException> in(SpecState state) {
     return Optional.ofNullable(tolerated.get(state));
   }
 }

@@ -19,11 +19,21 @@ final class SpecRequests {
         throw e;
       }
       var problem = e.fault().toString().replaceFirst("\\.$", "");
-      throw new InvalidProtocolException(
-          problem,
-          problem.contains("TLCGet(level)")
-              ? "Tern evaluates each state alone, so bound a variable instead, or use --max-depth"
-              : "");
+      var invalid =
+          new InvalidProtocolException(
+              problem,
+              problem.contains("TLCGet(level)")
+                  ? "Tern evaluates each state alone, so bound a variable instead, or use --max-depth"
+                  : "");
+      invalid.initCause(e);
+      throw invalid;
     }
+  }
+
+  /// Says what has failed, for an exception of [#ask].
+  static String headline(InvalidProtocolException error) {
+    return error.getCause() instanceof TlcException e && e.fault().kind() == Fault.Kind.AMBIGUITY
+        ? "Tern cannot tell two values apart"
+        : "TLC cannot evaluate the spec";
   }
 }
