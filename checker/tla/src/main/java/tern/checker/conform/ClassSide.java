@@ -18,6 +18,7 @@ import tern.checker.tlc.SpecStep;
 import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Value;
+import tern.engine.explore.Cursor;
 import tern.engine.explore.LazyStateGraph;
 import tern.engine.explore.Limits;
 import tern.engine.explore.MergeCheck;
@@ -136,9 +137,7 @@ final class ClassSide<S, E> implements AllowedDifferences {
     var cursor = search.graph().cursor();
     for (int number = 0; number < search.graph().size(); number++) {
       if (compared.test(number)) {
-        cursor.go(number);
-        cursor.forEachStep((event, fair, next) -> {}); // a failure shows only in an expansion
-        Optional.ofNullable(cursor.failure()).ifPresent(failures::add);
+        failure(cursor, number).ifPresent(failures::add);
       }
     }
     return failures.isEmpty()
@@ -146,6 +145,17 @@ final class ClassSide<S, E> implements AllowedDifferences {
         : List.of(
             "the class can fail fatally (%s), and the spec merely has no step there"
                 .formatted(String.join(", ", failures)));
+  }
+
+  /// Returns the protocol's fatal failure in a state, if it has one.
+  Optional<String> failure(int number) {
+    return failure(search.graph().cursor(), number);
+  }
+
+  private Optional<String> failure(Cursor<S, E> cursor, int number) {
+    cursor.go(number);
+    cursor.forEachStep((event, fair, next) -> {}); // a failure shows only in an expansion
+    return Optional.ofNullable(cursor.failure());
   }
 
   /// Returns the notes on the protocol's side of the comparison.

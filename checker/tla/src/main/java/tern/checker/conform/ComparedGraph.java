@@ -18,7 +18,6 @@ import tern.checker.tlc.TlcException;
 import tern.checker.value.Value;
 import tern.engine.explore.Limits;
 import tern.engine.system.ExplorationException;
-import tern.harness.Property;
 import tern.tla.config.ConfigFile;
 import tern.tla.load.SpecEvaluator;
 import tern.tla.wire.Fault;
@@ -30,7 +29,7 @@ final class ComparedGraph<S, E> {
   final SpecEvaluator spec;
   final ClassSide<S, E> side;
   private final JavaGraph<S, E> javaSide;
-  private final List<Property<S>> ownInvariants;
+  private final OwnProperties<S> own;
 
   /// The predicates that both sides define, and then the invariants of the configuration.
   private final List<String> predicates = new ArrayList<>();
@@ -49,8 +48,8 @@ final class ComparedGraph<S, E> {
   /// A compared state.
   ///
   /// @param edges the steps that both sides have
-  /// @param violated the invariants of either side that are false
-  /// @param failure null if the sides agree, and the spec meets its configuration
+  /// @param violated the properties of either side that the state violates
+  /// @param failure null if the sides agree, and neither violates a property
   record Node<S, E>(
       List<Edge<E>> edges, List<String> violated, @Nullable ReplayFailure<S, E> failure) {}
 
@@ -61,8 +60,11 @@ final class ComparedGraph<S, E> {
     this.side = new ClassSide<>(comparison, unconstrained, spec.service().outline(), Limits.NONE);
     this.neverEnabled = new TreeSet<>(spec.service().listedActions());
     this.javaSide = side.comparer.javaSide;
-    this.ownInvariants =
-        comparison.properties.stream().filter(it -> it.kind() == Property.Kind.ALWAYS).toList();
+    this.own =
+        new OwnProperties<>(
+            comparison.properties.stream()
+                .filter(it -> !comparison.skips.covers(it.name()))
+                .toList());
     side.sharedIndexes.forEach(it -> predicates.add(comparison.properties.get(it).name()));
     this.sharedCount = predicates.size();
     predicates.addAll(spec.invariants());
@@ -154,19 +156,24 @@ final class ComparedGraph<S, E> {
         .filter(it -> it != number && !isCompared(it) && !answers.isRequested(it))
         .forEach(waiting::add);
     var inSpec = falseInvariants(truths.subList(sharedCount, truths.size()));
-    var violated = new ArrayList<>(inSpec);
-    var own = side.search.graph().state(number);
-    ownInvariants.stream().filter(it -> !holds(it, own)).forEach(it -> violated.add(it.name()));
+    var inClass = ownViolatedIn(number, result.all());
+    var violated = Stream.concat(inSpec.stream(), inClass.stream()).toList();
     if (number < side.search.graph().starts()) {
       inSpec.addAll(spec.violatedBy(/* from= */ null, state));
     }
     boolean isDeadlock = steps.isEmpty() && spec.config().checksDeadlock();
+    ReplayFailure<S, E> failure;
+    if (isDeadlock || !inSpec.isEmpty()) {
+      failure = new ReplayFailure.Violates<>(inSpec, /* last= */ null);
+    } else if (!inClass.isEmpty()) {
+      failure = new ReplayFailure.ViolatesOwn<>(inClass.getFirst(), /* last= */ null);
+    } else {
+      failure = violationByStep(state, steps);
+    }
     return new Node<>(
         edges,
         violated,
-        isDeadlock || !inSpec.isEmpty()
-            ? new ReplayFailure.Violates<>(inSpec, /* last= */ null)
-            : violationByStep(state, steps));
+        failure != null ? failure : ownViolationByStep(number, result.all(), edges));
   }
 
   private List<String> falseInvariants(List<Boolean> truths) {
@@ -179,13 +186,38 @@ final class ComparedGraph<S, E> {
     return names;
   }
 
-  /// An invariant may say why it fails, by throwing.
-  private static <S> boolean holds(Property<S> invariant, S state) {
-    try {
-      return invariant.test().test(state);
-    } catch (AssertionError ignored) {
-      return false;
+  /// Returns the protocol's own properties that a state violates, from which it has these steps.
+  private List<String> ownViolatedIn(int number, List<Edge<E>> steps) {
+    var violated = new ArrayList<>(own.violatedIn(state(number)));
+    if (steps.isEmpty() && side.failure(number).isEmpty()) {
+      violated.addAll(own.violatedByEndIn(state(number)));
     }
+    return violated;
+  }
+
+  /// Returns the protocol's own properties of steps that a step violates.
+  List<String> ownViolatedBy(int from, Edge<E> step) {
+    return own.violatedByStep(state(from), state(step.target()));
+  }
+
+  /// Returns the first violation of the protocol's own properties by a step. As in a search, the
+  /// invariants also apply to a state that a bound cuts off.
+  private @Nullable ReplayFailure<S, E> ownViolationByStep(
+      int from, List<Edge<E>> all, List<Edge<E>> within) {
+    for (var it : all) {
+      var violated = new ArrayList<>(ownViolatedBy(from, it));
+      if (all.size() > within.size() && !within.contains(it)) {
+        violated.addAll(own.violatedIn(state(it.target())));
+      }
+      if (!violated.isEmpty()) {
+        return new ReplayFailure.ViolatesOwn<>(violated.getFirst(), it);
+      }
+    }
+    return null;
+  }
+
+  private S state(int number) {
+    return side.search.graph().state(number);
   }
 
   private @Nullable ReplayFailure<S, E> violationByStep(Value state, List<SpecStep> steps) {
@@ -209,7 +241,7 @@ final class ComparedGraph<S, E> {
     return violated;
   }
 
-  /// Returns the invariants that are false in a compared state.
+  /// Returns the properties that a compared state violates.
   Stream<String> violated() {
     return nodes.values().stream().flatMap(it -> it.violated().stream()).distinct().sorted();
   }

@@ -13,7 +13,6 @@ import java.util.function.Function;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcSpec;
 import tern.checker.value.Value;
-import tern.engine.text.Warning;
 import tern.tla.config.AssignedConstants;
 import tern.tla.config.ConfigFile;
 import tern.tla.load.ApartFromClasses;
@@ -124,10 +123,10 @@ final class KeptTlc {
     IDLE.forEach(it -> it.spec.close());
   }
 
-  /// Prints a note on standard error, unless an earlier replay of this spec has.
-  void note(Warning warning) {
-    if (printed.add(warning.text())) {
-      System.err.println(warning.line());
+  /// Prints a line on standard error, unless an earlier replay of this spec has.
+  void printOnce(String line) {
+    if (printed.add(line)) {
+      System.err.println(line);
     }
   }
 }

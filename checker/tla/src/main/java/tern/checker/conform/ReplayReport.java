@@ -24,10 +24,15 @@ record ReplayReport<S, E>(SpecComparison<S, E> comparison) {
   AssertionError ofRoute(ComparedGraph<S, E> graph, Route<E> route, String origin) {
     var states = graph.side.search.graph();
     var start = graph.side.comparer.ifSeveralStarts(graph.value(route.start()));
-    var calls = route.edges().stream().map(it -> it.step().action()).toList();
-    var steps = route.edges().stream().map(it -> new Step<>(it.event(), states.state(it.target())));
+    var failure = Objects.requireNonNull(graph.at(route.end()).failure());
+    var edges = new ArrayList<>(route.edges());
+    if (failure instanceof ReplayFailure.ViolatesOwn<S, E>(var _, var last) && last != null) {
+      edges.add(last);
+    }
+    var calls = edges.stream().map(it -> it.step().action()).toList();
+    var steps = edges.stream().map(it -> new Step<>(it.event(), states.state(it.target())));
     var path = states.real(new Path<>(states.state(route.start()), steps.toList()));
-    return switch (Objects.requireNonNull(graph.at(route.end()).failure())) {
+    return switch (failure) {
       case ReplayFailure.Differs<S, E>(var found) ->
           ofFinding(
               new Finding<>(after(calls, found.mismatch()), start, path, found.unmatched()),
@@ -41,6 +46,11 @@ record ReplayReport<S, E>(SpecComparison<S, E> comparison) {
             new Mismatch.Violation(
                 properties.stream().limit(1).toList(), new Behaviour(behaviour, null));
         yield ofFinding(new Finding<>(violation, start, path, Unmatched.NONE), origin);
+      }
+      case ReplayFailure.ViolatesOwn<S, E>(var property, var _) -> {
+        var headline =
+            "%s, %s does not hold in the class".formatted(MismatchLine.after(calls), property);
+        yield new AssertionError(text(headline, MismatchStory.steps(start, calls), path, origin));
       }
       case ReplayFailure.Throws<S, E>(var exception) -> {
         var headline =

@@ -6,6 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.ClassTranslation.Mapping;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.checker.tlc.TlcJar;
 import tern.engine.Internal;
@@ -14,6 +15,7 @@ import tern.engine.page.TraceFiles;
 import tern.engine.report.TraceEnd;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
+import tern.engine.warn.Skips;
 import tern.harness.Property;
 
 /// Checks that a protocol written in Java and its TLA+ spec have the same state graph for the given
@@ -41,6 +43,7 @@ public final class SameGraph<S, E> {
   private final @Nullable TlcJar tlc; // null for the bundled one
   private final Mapping<S, E> mapping;
   private final List<Property<S>> required;
+  private final Skips skips;
 
   private SameGraph(
       NodeSystem<S, ?, ?, E> protocol,
@@ -48,13 +51,15 @@ public final class SameGraph<S, E> {
       ComparisonOptions options,
       @Nullable TlcJar tlc,
       Mapping<S, E> mapping,
-      List<Property<S>> required) {
+      List<Property<S>> required,
+      Skips skips) {
     this.protocol = protocol;
     this.module = module;
     this.options = options;
     this.tlc = tlc;
     this.mapping = mapping;
     this.required = required;
+    this.skips = skips;
   }
 
   /// Begins a comparison of a protocol with the spec whose root module is in the file `module`.
@@ -65,7 +70,8 @@ public final class SameGraph<S, E> {
         ComparisonOptions.DEFAULT,
         /* tlc= */ null,
         Mapping.of(protocol),
-        /* required= */ List.of());
+        /* required= */ List.of(),
+        Skips.NONE);
   }
 
   /// Uses the TLC configuration in `file`. The default is the `.cfg` file beside the module, or
@@ -83,7 +89,7 @@ public final class SameGraph<S, E> {
 
   /// Runs the TLC in `jar`, a `tla2tools.jar`, instead of the bundled one.
   public SameGraph<S, E> tlc(Path jar) {
-    return new SameGraph<>(protocol, module, options, TlcJar.at(jar), mapping, required);
+    return new SameGraph<>(protocol, module, options, TlcJar.at(jar), mapping, required, skips);
   }
 
   /// Compares only the states, and which of them follows which. Steps that change nothing are left
@@ -110,15 +116,23 @@ public final class SameGraph<S, E> {
   @SuppressWarnings("varargs") // the array is only read
   public final SameGraph<S, E> check(Property<S>... properties) {
     var all = Stream.concat(required.stream(), Stream.of(properties)).toList();
-    return new SameGraph<>(protocol, module, options, tlc, mapping, all);
+    return new SameGraph<>(protocol, module, options, tlc, mapping, all, skips);
+  }
+
+  /// Leaves a property out of the question, or accepts a doubt, by the name that a failure gives.
+  /// The property may be the protocol's, or one that the `.cfg` file names. It need not hold, but
+  /// if both sides define it, they must still agree on its value. The comparison throws an
+  /// [InvalidProtocolException] for an unknown name.
+  public SameGraph<S, E> skip(String name) {
+    return new SameGraph<>(protocol, module, options, tlc, mapping, required, skips.with(name));
   }
 
   private SameGraph<S, E> withOptions(ComparisonOptions other) {
-    return new SameGraph<>(protocol, module, other, tlc, mapping, required);
+    return new SameGraph<>(protocol, module, other, tlc, mapping, required, skips);
   }
 
   private SameGraph<S, E> withMapping(Mapping<S, E> other) {
-    return new SameGraph<>(protocol, module, options, tlc, other, required);
+    return new SameGraph<>(protocol, module, options, tlc, other, required, skips);
   }
 
   /// Explores the protocol and its spec, and asserts that their state graphs are equal.
@@ -131,7 +145,7 @@ public final class SameGraph<S, E> {
     var result = runAndWarn(comparison);
     var sides = comparison.protocolName() + " and " + module.getFileName();
     if (!result.judgement().isViolated() && !result.doubts().isEmpty()) {
-      throw new AssertionError(result.doubts().getFirst().line());
+      throw result.judgement().failure(/* summary= */ "");
     }
     return switch (result.outcome()) {
       case Outcome.Equal(var certificate) -> certificate;
@@ -150,8 +164,8 @@ public final class SameGraph<S, E> {
   /// define must have the same value. The model may be of any size, and one with fewer states is
   /// compared completely. TLC keeps running for the next replay, even if that has other constants.
   ///
-  /// @throws AssertionError with a shrunk trace, if the sides differ, the protocol throws, or the
-  ///   spec violates a safety property that its `.cfg` file names. Also if the result is not
+  /// @throws AssertionError with a shrunk trace, if the sides differ, the protocol throws, or a
+  ///   safety property of the protocol or of the `.cfg` file is violated. Also if the result is not
   ///   decided.
   public Replayed replay(int states, long seed) {
     if (states < 1) {
@@ -163,7 +177,7 @@ public final class SameGraph<S, E> {
   /// Replays a stored trace of the spec for as long as the spec allows its steps, and compares each
   /// state as [#replay(int, long)] does. A violation is no failure here, but a part of the result.
   ///
-  /// @throws AssertionError if the sides differ, or the protocol throws
+  /// @throws AssertionError if the sides differ, the protocol throws, or the result is not decided
   /// @throws tern.tla.UserError if the file is no trace, or begins in no initial state of the spec
   public Replayed replay(Path trace) {
     return new SpecReplay<>(comparison(), jar()).follow(trace);
@@ -173,8 +187,8 @@ public final class SameGraph<S, E> {
   ///
   /// @param states the number of different states that were compared
   /// @param neverEnabled the spec's actions that none of these states allows
-  /// @param violated the sorted names of the protocol's invariants, and of the safety properties of
-  ///   the `.cfg` file, that do not hold on the way
+  /// @param violated the sorted names of the safety properties, of the protocol and of the `.cfg`
+  ///   file, that a stored trace violates
   /// @param ending the reason why a stored trace was not followed to its end, or an empty string
   public record Replayed(
       int states, List<String> neverEnabled, List<String> violated, String ending) {}
@@ -207,7 +221,7 @@ public final class SameGraph<S, E> {
   }
 
   private SpecComparison<S, E> comparison() {
-    return new SpecComparison<>(protocol, module, options, mapping, required);
+    return new SpecComparison<>(protocol, module, options, mapping, required, skips);
   }
 
   /// Runs a comparison, and prints its warnings on standard error.
@@ -217,6 +231,7 @@ public final class SameGraph<S, E> {
     var result = comparison.run(jar(), limits, ConformProgress.NONE);
     // A test that passes shows nothing of its certificate.
     result.warnings().forEach(it -> System.err.println(Warning.note(it).line()));
+    skips.line().ifPresent(System.err::println);
     return result;
   }
 

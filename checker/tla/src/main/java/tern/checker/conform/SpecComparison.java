@@ -23,7 +23,8 @@ import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.Verdict;
 import tern.engine.Internal;
 import tern.engine.explore.Limits;
-import tern.engine.text.Warning;
+import tern.engine.warn.Judgement;
+import tern.engine.warn.Skips;
 import tern.harness.Check;
 import tern.harness.Promises;
 import tern.harness.Property;
@@ -44,6 +45,9 @@ public final class SpecComparison<S, E> {
   final Mapping<S, E> mapping;
   final List<Property<S>> required;
   final List<Property<S>> properties;
+  final Skips skips;
+
+  /// The configuration, without the properties that are skipped.
   final ConfigFile config;
 
   /// A note for each value of the `.cfg` file that a component of the protocol has replaced.
@@ -52,7 +56,7 @@ public final class SpecComparison<S, E> {
   /// Reads the spec's configuration, and tests that the protocol is pure. States and events are
   /// mapped as the protocol declares.
   public SpecComparison(NodeSystem<S, ?, ?, E> protocol, Path module, ComparisonOptions options) {
-    this(protocol, module, options, Mapping.of(protocol), List.of());
+    this(protocol, module, options, Mapping.of(protocol), List.of(), Skips.NONE);
   }
 
   /// Creates a comparison with a mapping of the caller's.
@@ -64,7 +68,8 @@ public final class SpecComparison<S, E> {
       Path module,
       ComparisonOptions options,
       Mapping<S, E> mapping,
-      List<Property<S>> required) {
+      List<Property<S>> required,
+      Skips skips) {
     var _ = Check.of(protocol); // throws if the protocol is not pure
     this.protocol = protocol;
     this.module = module;
@@ -72,9 +77,11 @@ public final class SpecComparison<S, E> {
     this.mapping = options.names() ? mapping : new Mapping<>(mapping.variables(), null);
     this.required = List.copyOf(required);
     this.properties = Stream.concat(own(protocol).stream(), required.stream()).distinct().toList();
-    this.config =
-        Constants.config(module, options.config(), library, protocol, replacedValues::add);
-    ConfigFiles.requireBehaviour(config);
+    var whole = Constants.config(module, options.config(), library, protocol, replacedValues::add);
+    ConfigFiles.requireBehaviour(whole);
+    skips.knowing(whole.checks()).requireKnown(properties.stream().map(Property::name).toList());
+    this.skips = skips;
+    this.config = whole.withoutChecks(skips::covers);
   }
 
   /// Throws an [IllegalArgumentException] if a state has no TLA+ value, so that a caller can fail
@@ -148,8 +155,11 @@ public final class SpecComparison<S, E> {
       ClassExplorer.Result<S, E> compared, TlcResult checking, Runs runs) {
     var modules = runs.input().library;
     var graphs = compared.outcome();
+    var skipped = skips.names().stream().map(it -> it + " was skipped").toList();
     var notes =
-        Stream.of(replacedValues, compared.notes(), modules.notes()).flatMap(List::stream).toList();
+        Stream.of(replacedValues, compared.notes(), modules.notes(), skipped)
+            .flatMap(List::stream)
+            .toList();
     var parsed = new ParsedSpec(module, modules.places());
     runs.remarks().add(ConfigFiles.doubts(config, module, modules.places()));
     var scope =
@@ -171,11 +181,9 @@ public final class SpecComparison<S, E> {
         violation(checking.verdict()),
         failingPart(checking, runs.tlc()).orElse(null),
         scope,
-        Stream.concat(
-                runs.remarks().warnings().stream().filter(Warning::isDoubt),
-                config.postconditions().stream())
-            .map(it -> Warning.unfinished(it.text()))
-            .toList(),
+        new Judgement(/* isViolated= */ false, config.postconditions(), skips)
+            .with(runs.remarks().warnings())
+            .doubts(),
         finding == null ? null : finding.approach());
   }
 

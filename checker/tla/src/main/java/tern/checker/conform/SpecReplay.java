@@ -1,19 +1,22 @@
 package tern.checker.conform;
 
 import java.nio.file.Path;
-import java.util.function.BiFunction;
+import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import tern.checker.conform.SameGraph.Replayed;
 import tern.checker.tlc.TlcJar;
 import tern.engine.explore.Limits;
 import tern.engine.text.Warning;
+import tern.engine.warn.Judgement;
+import tern.tla.load.SpecEvaluator;
 import tern.tla.wire.PropertyShape;
 
 /// Runs the two replays of [SameGraph], which compare a protocol with its spec as [Conformance]
 /// does, but only in the states of some behaviours.
 record SpecReplay<S, E>(SpecComparison<S, E> comparison, TlcJar jar) {
   Replayed walk(int states, long seed) {
-    return run((graph, tlc) -> {
+    return run(graph -> {
       var starts = graph.starts();
       var origin = "Again: .replay(%s, %sL)".formatted(states, seed);
       var report = new ReplayReport<>(comparison);
@@ -24,18 +27,13 @@ record SpecReplay<S, E>(SpecComparison<S, E> comparison, TlcJar jar) {
       if (hidden.isPresent()) {
         throw report.ofFinding(hidden.get(), origin);
       }
-      var violated = graph.violated().toList();
-      violated.forEach(it ->
-          tlc.note(
-              Warning.note(
-                  it
-                      + " does not hold in a replayed state; to fail on that, use Check, or make it an INVARIANT of the .cfg file")));
-      return new Replayed(graph.size(), graph.neverEnabled(), violated, /* ending= */ "");
+      return new Replayed(
+          graph.size(), graph.neverEnabled(), /* violated= */ List.of(), /* ending= */ "");
     });
   }
 
   Replayed follow(Path trace) {
-    return run((graph, tlc) -> {
+    return run(graph -> {
       var replay = new StoredReplay<>(graph, graph.starts(), trace);
       var ending = replay.run().orElse("");
       var violated = Stream.concat(graph.violated(), replay.violatedBySteps()).distinct().sorted();
@@ -43,7 +41,7 @@ record SpecReplay<S, E>(SpecComparison<S, E> comparison, TlcJar jar) {
     });
   }
 
-  private Replayed run(BiFunction<ComparedGraph<S, E>, KeptTlc, Replayed> job) {
+  private Replayed run(Function<ComparedGraph<S, E>, Replayed> job) {
     return KeptTlc.use(
         comparison,
         jar,
@@ -51,30 +49,37 @@ record SpecReplay<S, E>(SpecComparison<S, E> comparison, TlcJar jar) {
           var graph = new ComparedGraph<>(comparison, tlc.spec);
           Replayed result;
           try {
-            result = job.apply(graph, tlc);
+            result = job.apply(graph);
           } catch (AssertionError difference) {
-            reportRemarks(tlc);
+            judge(tlc, tlc.spec.remarks().warnings()); // such a doubt may be its cause
             throw difference;
           }
           graph.side.search.requireUnchanged();
-          reportRemarks(tlc);
-          Warning.notes(graph.side.warnings(graph::isCompared)).forEach(tlc::note);
-          tlc.spec.shapes().stream()
-              .filter(PropertyShape::hasLiveness)
-              .forEach(it ->
-                  tlc.note(Warning.note("a replay cannot check the liveness of " + it.name())));
+          judge(tlc, tlc.spec.remarks().warnings());
+          judge(tlc, Warning.notes(graph.side.warnings(graph::isCompared)));
+          if (result.violated().isEmpty()) {
+            judge(tlc, leftOut(tlc.spec));
+          }
+          comparison.skips.line().ifPresent(tlc::printOnce);
           return result;
         });
   }
 
-  /// Prints the notes on the spec. Throws for a doubt, which leaves even a difference undecided.
-  private void reportRemarks(KeptTlc tlc) {
-    for (var it : tlc.spec.remarks().warnings()) {
-      if (it.isDoubt()) {
-        throw new AssertionError(it.line());
-      }
-      tlc.note(it);
+  /// Returns a warning for each part of the configuration that a replay does not check.
+  private static List<Warning> leftOut(SpecEvaluator spec) {
+    var liveness =
+        spec.shapes().stream()
+            .filter(PropertyShape::hasLiveness)
+            .map(it -> Warning.note("a replay cannot check the liveness of " + it.name()));
+    return Stream.concat(spec.config().postconditions().stream(), liveness).toList();
+  }
+
+  /// Throws for a doubt that is not skipped, and otherwise prints the warnings.
+  private void judge(KeptTlc tlc, List<Warning> warnings) {
+    var judgement = new Judgement(/* isViolated= */ false, warnings, comparison.skips);
+    if (!judgement.passes()) {
+      throw judgement.failure(/* summary= */ "");
     }
-    comparison.config.postconditions().forEach(it -> tlc.note(it.asNote()));
+    judgement.warnings().forEach(it -> tlc.printOnce(it.line()));
   }
 }

@@ -31,7 +31,7 @@ final class StoredReplay<S, E> implements ReplayTarget {
   private final Trace trace;
   private final Route<E> route;
 
-  /// The properties of the configuration that a step of the trace violates.
+  /// The properties that a step of the trace violates.
   private final Set<String> violatedBySteps = new HashSet<>();
 
   /// Whether the last step has led to a state that a constraint cuts off.
@@ -91,7 +91,7 @@ final class StoredReplay<S, E> implements ReplayTarget {
 
   private void requireAgreement() {
     var failure = graph.at(route.end()).failure();
-    if (failure != null && !(failure instanceof ReplayFailure.Violates)) {
+    if (failure instanceof ReplayFailure.Differs || failure instanceof ReplayFailure.Throws) {
       var origin = "These are the first steps of " + trace.file() + ".";
       throw new ReplayReport<>(graph.comparison).ofRoute(graph, route, origin);
     }
@@ -182,6 +182,7 @@ final class StoredReplay<S, E> implements ReplayTarget {
             .findFirst();
     isOutside = edge.isEmpty();
     violatedBySteps.addAll(graph.violatedBy(state, next, edge.isPresent()));
+    edge.ifPresent(it -> violatedBySteps.addAll(graph.ownViolatedBy(route.end(), it)));
     edge.ifPresent(route.edges()::add);
     requireAgreement();
   }

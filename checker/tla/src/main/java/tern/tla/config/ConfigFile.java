@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,6 +50,8 @@ public final class ConfigFile {
           "_POSSIBLE",
           "_PERIODIC",
           "_RL_REWARD");
+
+  private static final String NO_DEADLOCK = "NoDeadlock";
 
   private final IntFunction<String> placeOfLine;
   private final String text;
@@ -218,6 +221,29 @@ public final class ConfigFile {
         .flatMap(entry -> Stream.concat(Stream.of(entry.keyword()), entry.tokens().stream()))
         .forEach(it -> rest.replace(it.start(), it.end(), it.text()));
     return new ConfigFile(placeOfLine, rest.toString());
+  }
+
+  /// Returns the names of all that the file asks: its invariants, properties and postconditions,
+  /// and `NoDeadlock` if it [checks that][#checksDeadlock].
+  public List<String> checks() {
+    var names = new ArrayList<>(names(CHECKS));
+    postconditions().forEach(it -> names.addAll(it.names()));
+    if (checksDeadlock()) {
+      names.add(NO_DEADLOCK);
+    }
+    return names;
+  }
+
+  /// Returns a copy that does not check some invariants and properties, or `NoDeadlock`.
+  public ConfigFile withoutChecks(Predicate<String> isLeftOut) {
+    var rest = new StringBuilder(text);
+    after(CHECKS.toArray(String[]::new)).stream()
+        .filter(it -> isLeftOut.test(it.text()))
+        .forEach(it -> rest.replace(it.start(), it.end(), " ".repeat(it.end() - it.start())));
+    var all = new ConfigFile(placeOfLine, rest.toString());
+    var copy = isLeftOut.test(NO_DEADLOCK) ? all.without(CHECK_DEADLOCK) : all;
+    copy.overridden.addAll(overridden);
+    return copy;
   }
 
   /// Returns a copy without the assignments that [do not count][AssignedConstants#overruled].

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Step;
 import tern.checker.tlc.TlcJar;
 import tern.harness.Check;
@@ -45,6 +46,7 @@ final class SpecReplayTest {
       Spec == Init /\\ [][Next]_<<frozen, writes>>
       Few == writes < 2
       Stays == [][frozen => frozen']_frozen
+      Never == FALSE
       ====
       """;
 
@@ -145,6 +147,10 @@ final class SpecReplayTest {
         .config(Files.writeString(file, "SPECIFICATION Spec\n" + entries));
   }
 
+  private static SameGraph<State, Event> withoutFew(Gate gate) {
+    return SameGraph.of(gate, module).skip("Few");
+  }
+
   private static String headline(Executable replay) {
     return String.valueOf(assertThrows(AssertionError.class, replay).getMessage())
         .lines()
@@ -155,12 +161,11 @@ final class SpecReplayTest {
   @Test
   void aSmallModelIsComparedCompletelyAndALargeOneInPart() {
     for (int max = 0; max < 6; max++) {
-      var result = SameGraph.of(new Gate(max), module).replay(1_000, max);
+      var result = withoutFew(new Gate(max)).replay(1_000, max);
       assertEquals(Check.of(new Gate(max)).run().states(), result.states());
       assertEquals(max == 0 ? List.of("Write") : List.of(), result.neverEnabled());
-      assertEquals(max < 2 ? List.of() : List.of("Few"), result.violated());
     }
-    assertEquals(50, SameGraph.of(new Gate(1_000_000), module).replay(50, 1).states());
+    assertEquals(50, withoutFew(new Gate(1_000_000)).replay(50, 1).states());
   }
 
   @ParameterizedTest
@@ -175,7 +180,7 @@ final class SpecReplayTest {
           THROWS    | After step 4, Freeze, the class throws IllegalStateException: no key
           """)
   void aFailureIsShrunkAndBeginsWithItsStep(Planted planted, String expected) {
-    var comparison = SameGraph.of(new Gate(1_000, true, planted), module);
+    var comparison = withoutFew(new Gate(1_000, true, planted));
     for (long seed : List.of(1L, 2L, 3L)) {
       var line = headline(() -> comparison.replay(200, seed));
       assertTrue(line.startsWith(expected), line);
@@ -207,8 +212,76 @@ final class SpecReplayTest {
         headline(() -> configured(gate, "INVARIANT Few CONSTRAINT Few").replay(100, 1)));
     assertEquals(
         "After step 2, Thaw, Stays does not hold in the spec",
-        headline(() -> configured(gate, "PROPERTY Stays").replay(100, 1)));
-    assertEquals(4, configured(gate, "CONSTRAINT Few").replay(100, 1).states());
+        headline(() -> configured(gate, "PROPERTY Stays").skip("Few").replay(100, 1)));
+    var bounded = configured(gate, "CONSTRAINT Few");
+    assertEquals(4, bounded.skip("Few").replay(100, 1).states());
+    assertEquals(
+        "After step 2, Write, Few does not hold in the class",
+        headline(() -> bounded.replay(100, 1)));
+  }
+
+  @Test
+  void anInvariantThatIsFalseOnBothSidesFailsTheReplay() {
+    assertEquals(
+        "After step 2, Write, Few does not hold in the class",
+        headline(() -> SameGraph.of(new Gate(1_000), module).replay(100, 1)));
+  }
+
+  /// A gate with another property.
+  record Asking(int Max, boolean Thaws, Property<State> property)
+      implements StateMachine<State, Event> {
+    @Override
+    public State initial() {
+      return new Gate(Max).initial();
+    }
+
+    @Override
+    public List<Step<State, Event>> steps(State now) {
+      return new Gate(Max).steps(now);
+    }
+
+    @Override
+    public List<Property<State>> properties() {
+      return List.of(property);
+    }
+  }
+
+  @Test
+  void theProtocolsPropertiesOfStepsAreChecked() {
+    var stays =
+        Property.<State>everyStep("Stays", (before, after) -> !before.frozen || after.frozen);
+    var comparison = SameGraph.of(new Asking(2, true, stays), module);
+    assertEquals(
+        "After step 2, Thaw, Stays does not hold in the class",
+        headline(() -> comparison.replay(100, 1)));
+    assertEquals(List.of("Stays"), comparison.replay(trace).violated());
+    assertEquals(6, comparison.skip("Stays").replay(100, 1).states());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aPropertyOfTheConfigurationAndADoubtCanBeSkipped() throws IOException {
+    var comparison =
+        configured(new Gate(2), "INVARIANT Few PROPERTY Stays POSTCONDITION Never")
+            .skip("Few")
+            .skip("Stays");
+    var doubt =
+        "Not decided: Tern cannot check the POSTCONDITION Never; remove it, or run TLC itself. To accept this, add .skip(\"Never\")";
+    assertEquals(doubt, headline(() -> comparison.replay(100, 1)));
+    assertEquals(doubt, headline(() -> comparison.replay(trace)));
+    assertEquals(doubt, headline(comparison::require));
+    assertEquals(6, comparison.skip("Never").replay(100, 1).states());
+    var certificate = comparison.skip("Never").require();
+    assertEquals(6, certificate.states());
+    assertTrue(certificate.scope().notes().contains("Few was skipped"), certificate::toString);
+  }
+
+  @Test
+  void anUnknownNameCannotBeSkipped() {
+    var comparison = SameGraph.of(new Gate(2), module).skip("Many");
+    var refusal = assertThrows(InvalidProtocolException.class, () -> comparison.replay(100, 1));
+    assertTrue(refusal.toString().contains("cannot skip Many"), refusal::toString);
+    assertThrows(InvalidProtocolException.class, comparison::require);
   }
 
   @Test

@@ -25,6 +25,7 @@ import tern.engine.report.Paper;
 import tern.engine.report.TraceEnd;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
+import tern.engine.text.Warning;
 import tern.engine.warn.Judgement;
 import tern.harness.SpecMapping;
 import tern.tla.UserError;
@@ -107,7 +108,10 @@ final class ClassConformance {
 
     @Override
     public Judgement judgement() {
-      return result.judgement();
+      // The command's comparison cannot skip a doubt, so its advice must name none.
+      var all = result.judgement();
+      var doubts = all.doubts().stream().map(it -> Warning.unfinished(it.text())).toList();
+      return Judgement.decided(all.isViolated()).with(doubts);
     }
 
     boolean differs() {
