@@ -93,6 +93,49 @@ class TimeLimitTest {
     assertTrue(message.contains("TimeLimitTest.blocksIf("), message);
   }
 
+  /// A state whose hash code takes a while.
+  private record Heavy(int number) {
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Heavy heavy && heavy.number == number;
+    }
+
+    @Override
+    public int hashCode() {
+      sleep(Duration.ofMillis(1));
+      return number;
+    }
+  }
+
+  /// Has initial states that take longer than the patience to store, although each is quick.
+  private record ManyStarts() implements StateMachine<Heavy, String> {
+    @Override
+    public Heavy initial() {
+      return new Heavy(0);
+    }
+
+    @Override
+    public List<Heavy> initialStates() {
+      return IntStream.range(0, 600).mapToObj(Heavy::new).toList();
+    }
+
+    @Override
+    public List<Step<Heavy, String>> steps(Heavy state) {
+      return List.of();
+    }
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void storingManyInitialStatesIsNoHang() {
+    var check = Check.of(new ManyStarts()).always("True", _ -> true);
+    var fuzz = Fuzz.of(new ManyStarts()).always("True", _ -> true).seed(1);
+    System.setProperty("tern.patience", "400");
+    var limit = Duration.ofMillis(1);
+    assertThrows(UnboundedException.class, check.maxTime(limit)::run);
+    assertEquals(Set.of(), fuzz.time(limit).run().violations().keySet());
+  }
+
   @Test
   void theFuzzerNamesThePathToAStepThatBlocks() {
     within(limit -> {

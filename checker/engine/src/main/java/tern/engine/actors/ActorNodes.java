@@ -383,7 +383,7 @@ public final class ActorNodes<M> {
           outcomes(event, before, handler).stream()
               .filter(it -> !it.ignored() || isMoveIfIgnored(event))
               .map(it -> move(event, it, fair));
-      all.addAll(Details.distinct(moves));
+      all.addAll(Details.distinct(moves, Watchdog::noteProgress));
       requireSameFields(self());
     }
 

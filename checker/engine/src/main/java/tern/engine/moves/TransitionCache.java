@@ -29,6 +29,7 @@ import tern.engine.system.Question;
 import tern.engine.system.StateMachines;
 import tern.engine.system.Thrown;
 import tern.engine.system.Trusted;
+import tern.engine.usercode.Watchdog;
 
 /// A memoised form of a [NodeSystem]: the moves of each node value are computed once. Values are
 /// represented by their ids in the [IdTables]. Thread-safe.
@@ -273,6 +274,7 @@ public final class TransitionCache<S, N, M, E> {
     var unequal = Interner.<Object>ofUser("a state", "an initial state", mergedValues);
     var firsts = new ArrayList<Channels.Start<N, M>>();
     for (var start : all) {
+      Watchdog.noteProgress();
       boolean isNew = unequal.intern(start) == firsts.size(); // ids are consecutive
       if (isNew) {
         firsts.add(start);
@@ -375,6 +377,7 @@ public final class TransitionCache<S, N, M, E> {
   /// Writes the vector of the initial state with index `start` to the beginning of `cells`.
   public void initial(int start, int[] cells) {
     if (machineCodec != null) {
+      Watchdog.noteProgress();
       machineCodec.write(
           initialStates.get(start).nodes().getFirst(), cells, machineCodec.noParts());
     } else {
@@ -394,6 +397,7 @@ public final class TransitionCache<S, N, M, E> {
   }
 
   private int[] realVector(Channels.Start<N, M> start) {
+    Watchdog.noteProgress();
     int[] cells = new int[tree.places];
     for (int node = 0; node < nodeCount; node++) {
       cells[node] = ids.values.get(node).intern(start.nodes().get(node));

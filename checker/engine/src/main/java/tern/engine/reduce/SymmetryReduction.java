@@ -29,6 +29,7 @@ import tern.engine.system.PropertyGuard;
 import tern.engine.system.Thrown;
 import tern.engine.trace.Interpreter;
 import tern.engine.trace.Snapshot;
+import tern.engine.usercode.Watchdog;
 import tern.harness.ActorSystem;
 import tern.harness.Property;
 import tern.harness.StateMachine;
@@ -129,7 +130,7 @@ public final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounde
 
   @Override
   public List<S> initialStates() {
-    return Details.distinct(realStarts.stream().map(this::reduce));
+    return Details.distinct(realStarts.stream().map(this::reduce), Watchdog::noteProgress);
   }
 
   @Override

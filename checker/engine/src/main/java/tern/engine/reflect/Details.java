@@ -119,13 +119,15 @@ public final class Details {
   }
 
   /// Like [Stream#distinct], but keeps values that are equal but distinguishable.
-  public static <T> List<T> distinct(Stream<T> values) {
-    var all = values.toList();
-    var unequal = all.size() < 2 ? all : all.stream().distinct().toList();
+  ///
+  /// @param progress runs before each value is read
+  public static <T> List<T> distinct(Stream<T> values, Runnable progress) {
+    var all = values.peek(_ -> progress.run()).toList();
+    var unequal = all.size() < 2 ? all : all.stream().peek(_ -> progress.run()).distinct().toList();
     var keys = new HashSet<>();
     return unequal.size() == all.size()
         ? all
-        : all.stream().filter(it -> keys.add(key(it))).toList();
+        : all.stream().peek(_ -> progress.run()).filter(it -> keys.add(key(it))).toList();
   }
 
   /// Adds the details of a part of the value.

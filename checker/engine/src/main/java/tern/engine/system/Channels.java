@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import tern.checker.engine.Link;
 import tern.checker.engine.NodeSystem;
 import tern.engine.reflect.Details;
+import tern.engine.usercode.Watchdog;
 
 /// The operations on the contents of each kind of channel. Contents are unmodifiable lists in a
 /// canonical order, so that channels that behave alike have equal lists: an inbox is sorted by
@@ -22,7 +23,7 @@ public record Channels<T>(Function<T, ?> message) {
 
   /// Returns the distinct initial states of a system.
   public static <N, M> List<Start<N, M>> starts(NodeSystem<?, N, M, ?> system) {
-    return Details.distinct(declaredStarts(system).stream());
+    return Details.distinct(declaredStarts(system).stream(), Watchdog::noteProgress);
   }
 
   /// Returns an initial state for each of [NodeSystem#starts], even if some are equal.
@@ -32,6 +33,7 @@ public record Channels<T>(Function<T, ?> message) {
     var starts = new ArrayList<Start<N, M>>();
     int index = 0;
     for (var nodes : system.starts()) {
+      Watchdog.noteProgress();
       var contents = new ArrayList<>(links.stream().map(link -> List.<M>of()).toList());
       for (var sent : system.inFlightAtStart(index++)) {
         int link = sent.link();

@@ -142,6 +142,15 @@ public final class Watchdog {
     }
   }
 
+  /// Reports that the current thread has got further in a long loop, such as one over the initial
+  /// states. Its position stays as it was last reported.
+  public static void noteProgress() {
+    var task = CURRENT.get();
+    if (task != null) {
+      task.reports++;
+    }
+  }
+
   /// Reports the step that the current thread begins to compute, so that a hang can name it.
   public static void beginStep(Object step) {
     var task = CURRENT.get();

@@ -29,6 +29,7 @@ import tern.engine.system.StateMachines;
 import tern.engine.system.StepTexts;
 import tern.engine.system.Subject;
 import tern.engine.system.Unreadable;
+import tern.engine.usercode.Watchdog;
 import tern.engine.walk.MachineChoices.Option;
 
 /// Adapts a [state machine][StateMachines] to the fuzzer's [Subject] interface. It takes the same
@@ -159,9 +160,11 @@ public final class MachineWalker<S, N, M, E> implements Subject {
       StepTexts<E> texts) {
     PropertyGuard.requireDistinct(questions.stream().map(Question::name).toList());
     var guarded = Guard.of(system);
-    var values = Details.distinct(guarded.starts().stream().map(List::getFirst));
+    var values =
+        Details.distinct(guarded.starts().stream().map(List::getFirst), Watchdog::noteProgress);
     var starts = new ArrayList<Start<N>>();
     for (var value : values) {
+      Watchdog.noteProgress();
       var sortKey = values.size() > 1 ? texts.contents(value) : ""; // one state needs no sorting
       starts.add(new Start<>(value, MutationFingerprint.of(value), sortKey, starts.size()));
     }

@@ -15,6 +15,7 @@ import tern.engine.store.PagedArray;
 import tern.engine.system.StepTexts;
 import tern.engine.system.Subject;
 import tern.engine.system.Subject.Choice;
+import tern.engine.usercode.Watchdog;
 
 /// Sorts a system's enabled steps by name, and the outcomes of one event by the states that they
 /// lead to. Thread-safe.
@@ -119,6 +120,7 @@ final class StepOrder<E> {
   }
 
   private int compare(int[] a, int[] b) {
+    Watchdog.noteProgress();
     int order = 0;
     for (int place = 0; place < a.length && order == 0; place++) {
       order = a[place] == b[place] ? 0 : text(place, a[place]).compareTo(text(place, b[place]));
