@@ -138,8 +138,8 @@ public record Property<S>(
   }
 
   /// Returns the property `NoDeadlock`: every reachable state must have a step. A fault does not
-  /// count, nor does a delivery to an actor that changes nothing. As in TLC, any other step does,
-  /// even if it changes nothing or leaves the bound.
+  /// count, nor does an actor's step that changes nothing. As in TLC, any other step does, even if
+  /// it changes nothing or leaves the bound.
   public static <S> Property<S> noDeadlock() {
     return noDeadlock(state -> false);
   }

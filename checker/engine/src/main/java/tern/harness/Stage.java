@@ -17,6 +17,7 @@ import tern.engine.explore.ExploreProgress;
 import tern.engine.explore.Explorer;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
+import tern.engine.explore.Stop;
 import tern.engine.page.TraceFiles;
 import tern.engine.report.Paper;
 import tern.engine.report.TraceEnd;
@@ -24,11 +25,17 @@ import tern.engine.run.BriefFailure;
 import tern.engine.run.Questions;
 import tern.engine.system.Guard;
 import tern.engine.system.Mistakes;
+import tern.engine.text.Doubt;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
+import tern.engine.text.Warning;
 import tern.engine.warn.FieldWatch;
 import tern.engine.warn.IgnoredDeclarations;
+import tern.engine.warn.IgnoredDeclarations.Assumption;
+import tern.engine.warn.Judgement;
 import tern.engine.warn.PurityCheck;
+import tern.engine.warn.Skips;
+import tern.engine.warn.VacuousPasses;
 import tern.harness.StageResult.Outcome;
 
 /// A state from which a staged search goes on, with the trace that leads to it. Each search allows
@@ -52,6 +59,11 @@ public final class Stage<S, E> {
   private final Position<S, ?, ?, E> position;
   private final Limits limits;
 
+  /// The limits that the caller has set. A search that reaches any other is not decided.
+  private final Set<Stop> chosenLimits;
+
+  private final Skips skips;
+
   /// A search, by its name and the numbers of its first and last steps in the whole trace.
   private record Leg(String name, int first, int last) {
     @Override
@@ -71,13 +83,15 @@ public final class Stage<S, E> {
       List<Leg> legs) {
 
     /// Searches until an invariant or `goal` is false. The goal is the graph's last question.
-    StateGraph<S, E> explore(Predicate<? super E> allowed, Property<S> goal, Limits limits) {
+    StateGraph<S, E> explore(
+        Predicate<? super E> allowed, Property<S> goal, Limits limits, Skips skips) {
+      var asked = invariants.stream().filter(it -> !skips.covers(it.name())).toList();
       return new Explorer(1)
           .catching()
           .stopping(new EarlyStop(Integer.MAX_VALUE, 0))
           .explore(
               Guard.only(legs.isEmpty() ? protocol : walk.ahead(), allowed),
-              Questions.of(Copy.with(invariants, goal)),
+              Questions.of(Copy.with(asked, goal)),
               limits,
               ExploreProgress.NONE);
     }
@@ -98,9 +112,11 @@ public final class Stage<S, E> {
     }
   }
 
-  private Stage(Position<S, ?, ?, E> position, Limits limits) {
+  private Stage(Position<S, ?, ?, E> position, Limits limits, Set<Stop> chosenLimits, Skips skips) {
     this.position = position;
     this.limits = limits;
+    this.chosenLimits = chosenLimits;
+    this.skips = skips;
   }
 
   /// Returns the stage whose searches begin in the protocol's initial states. They check the
@@ -117,7 +133,7 @@ public final class Stage<S, E> {
       Mistakes.require(isInvariant(it), "a Stage cannot check " + it.name(), "use Check");
     }
     var all = PropertyLists.all(protocol, List.of(properties));
-    IgnoredDeclarations.refuse(protocol, all, Set.of());
+    IgnoredDeclarations.refuse(protocol, all, Set.of(Assumption.BOUND));
     var invariants = all.stream().filter(Stage::isInvariant).toList();
     var unchecked =
         all.stream().filter(it -> !invariants.contains(it)).map(Property::name).toList();
@@ -131,7 +147,9 @@ public final class Stage<S, E> {
             walk,
             new Path<>(walk.state(), List.of()),
             List.of()),
-        new Limits(100_000, Duration.ofMinutes(1), Runtime.getRuntime().maxMemory()));
+        new Limits(100_000, Duration.ofMinutes(1), Runtime.getRuntime().maxMemory()),
+        Set.of(),
+        Skips.NONE);
   }
 
   private static boolean isInvariant(Property<?> property) {
@@ -139,15 +157,30 @@ public final class Stage<S, E> {
   }
 
   /// Returns this stage with another number of states at which each search from here on gives up
-  /// (default: 100,000).
+  /// (default: 100,000). A search that reaches the default is [not
+  /// decided][StageResult#requireNoViolation].
   public Stage<S, E> maxStates(int states) {
-    return new Stage<>(position, new Limits(states, limits.time(), limits.heap()));
+    return within(new Limits(states, limits.time(), limits.heap()), Stop.STATES);
   }
 
   /// Returns this stage with another time after which each search from here on gives up (default:
-  /// one minute); see [Check#maxTime].
+  /// one minute); see [Check#maxTime]. A search that reaches the default is not decided.
   public Stage<S, E> maxTime(Duration time) {
-    return new Stage<>(position, new Limits(limits.states(), time, limits.heap()));
+    return within(new Limits(limits.states(), time, limits.heap()), Stop.TIME);
+  }
+
+  private Stage<S, E> within(Limits others, Stop chosen) {
+    return new Stage<>(position, others, Copy.with(chosenLimits, chosen), skips);
+  }
+
+  /// Returns this stage without a property, or with a doubt accepted, in each search from here on;
+  /// see [Check#skip].
+  ///
+  /// @throws tern.checker.engine.InvalidProtocolException if the name is unknown
+  public Stage<S, E> skip(String name) {
+    var more = skips.with(name);
+    more.knowing(position.unchecked).requireKnown(PropertyLists.names(position.invariants));
+    return new Stage<>(position, limits, chosenLimits, more);
   }
 
   /// Returns the state in which this stage's trace ends.
@@ -178,7 +211,7 @@ public final class Stage<S, E> {
   /// @param name the name of these steps in a failure. Successive searches may share a name.
   public StageResult<S, E> search(String name, Predicate<? super E> allowed, Predicate<S> goal) {
     var quoted = "\"" + name + "\"";
-    var graph = position.explore(allowed, Property.always(quoted, goal.negate()), limits);
+    var graph = position.explore(allowed, Property.always(quoted, goal.negate()), limits, skips);
     int goalIndex = graph.questions().size() - 1;
     // An invariant comes first, because a step from a bad state may throw as a consequence.
     for (int i = 0; i < goalIndex; i++) {
@@ -202,8 +235,7 @@ public final class Stage<S, E> {
     }
     var reached = graph.witness(goalIndex).map(it -> after(name, it));
     if (reached.isPresent()) {
-      return StageResult.of(
-          Outcome.REACHED, reached.get(), quoted + " is reached" + reached.get().when());
+      return StageResult.reached(reached.get(), quoted + " is reached" + reached.get().when());
     }
     position.fields.requireUnchanged();
     var checked = quoted + ": no violation in " + Text.count(graph.expanded(), "state");
@@ -214,14 +246,44 @@ public final class Stage<S, E> {
         position.unchecked.isEmpty()
             ? ""
             : "; not checked: " + String.join(", ", position.unchecked);
+    var judgement = new Judgement(/* isViolated= */ false, doubts(graph), skips);
     return graph.complete()
-        ? StageResult.of(Outcome.EXHAUSTED, this, checked + noMore + unchecked)
+        ? StageResult.of(Outcome.EXHAUSTED, this, checked + noMore + unchecked, judgement)
         : StageResult.of(
-            Outcome.LIMIT, this, checked + ", but the search stopped at its limit" + unchecked);
+            Outcome.LIMIT,
+            this,
+            checked + ", but the search stopped at its limit" + unchecked,
+            judgement);
+  }
+
+  /// Returns the doubts about a search that has found neither its goal nor a violation.
+  private List<Warning> doubts(StateGraph<S, E> graph) {
+    var doubts = new ArrayList<Warning>();
+    graph
+        .stopped()
+        .filter(it -> !chosenLimits.contains(it))
+        .ifPresent(it -> doubts.add(Warning.unfinished(ofDefaultLimit(it))));
+    doubts.addAll(VacuousPasses.ofNetwork(position.protocol));
+    if (position.invariants.isEmpty() && !position.unchecked.isEmpty()) {
+      var text =
+          "a Stage can check none of the protocol's properties; use Check, or add an invariant";
+      doubts.add(Warning.doubt(Doubt.NO_PROPERTY, text));
+    }
+    return doubts;
+  }
+
+  private static String ofDefaultLimit(Stop limit) {
+    return switch (limit) {
+      case STATES ->
+          "the search has reached the default limit on states; allow fewer events, or set maxStates";
+      case TIME ->
+          "the search has reached the default time limit; allow fewer events, or set maxTime";
+      default -> "the search has filled the heap; allow fewer events, or set a lower maxStates";
+    };
   }
 
   private Stage<S, E> after(String name, Path<S, E> more) {
-    return new Stage<>(position.after(name, more), limits);
+    return new Stage<>(position.after(name, more), limits, chosenLimits, skips);
   }
 
   private String when() {

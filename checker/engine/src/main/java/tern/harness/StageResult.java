@@ -2,6 +2,7 @@ package tern.harness;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tern.engine.warn.Judgement;
 
 /// The result of one search from a [Stage]. No outcome means that a property holds, as a staged
 /// search leaves out behaviours.
@@ -26,6 +27,7 @@ public final class StageResult<S, E> {
   private final Outcome outcome;
   private final Stage<S, E> end;
   private final String verdict;
+  private final Judgement judgement;
   private final @Nullable String violated;
   private final @Nullable Throwable thrown;
 
@@ -33,22 +35,31 @@ public final class StageResult<S, E> {
       Outcome outcome,
       Stage<S, E> end,
       String verdict,
+      Judgement judgement,
       @Nullable String violated,
       @Nullable Throwable thrown) {
     this.outcome = outcome;
     this.end = end;
     this.verdict = verdict;
+    this.judgement = judgement;
     this.violated = violated;
     this.thrown = thrown;
   }
 
-  static <S, E> StageResult<S, E> of(Outcome outcome, Stage<S, E> end, String verdict) {
-    return new StageResult<>(outcome, end, verdict, /* violated= */ null, /* thrown= */ null);
+  static <S, E> StageResult<S, E> of(
+      Outcome outcome, Stage<S, E> end, String verdict, Judgement judgement) {
+    return new StageResult<>(
+        outcome, end, verdict, judgement, /* violated= */ null, /* thrown= */ null);
+  }
+
+  static <S, E> StageResult<S, E> reached(Stage<S, E> end, String verdict) {
+    return of(Outcome.REACHED, end, verdict, Judgement.decided(/* isViolated= */ false));
   }
 
   static <S, E> StageResult<S, E> violated(
       Stage<S, E> end, String name, String verdict, @Nullable Throwable thrown) {
-    return new StageResult<>(Outcome.VIOLATED, end, verdict, name, thrown);
+    var judgement = Judgement.decided(/* isViolated= */ true);
+    return new StageResult<>(Outcome.VIOLATED, end, verdict, judgement, name, thrown);
   }
 
   /// Returns the reason why the search has ended.
@@ -75,25 +86,36 @@ public final class StageResult<S, E> {
   ///
   /// @throws AssertionError with the whole trace, if the search has not reached its goal
   public Stage<S, E> requireReached() {
-    if (requireNoViolation().outcome != Outcome.REACHED) {
+    throwIfViolated();
+    if (outcome != Outcome.REACHED) {
       throw failure("the goal was not reached from the final state");
     }
     return end;
   }
 
-  /// Returns this result, even if the search has stopped at a limit. Intended for tests.
+  /// Returns this result, even if the search has stopped at a limit that you have set. Intended for
+  /// tests.
   ///
-  /// @throws AssertionError with the whole trace, if the search has found a violation
+  /// @throws AssertionError with the whole trace, if the search has found a violation, or with the
+  ///   reason why it is not decided: a default limit, a full heap, or a doubt that was not
+  ///   [skipped][Stage#skip]
   public StageResult<S, E> requireNoViolation() {
-    if (outcome == Outcome.VIOLATED) {
-      throw withThrown(end.failure(verdict));
+    throwIfViolated();
+    if (!judgement.passes()) {
+      throw judgement.failure(verdict);
     }
     return this;
   }
 
+  private void throwIfViolated() {
+    if (outcome == Outcome.VIOLATED) {
+      throw withThrown(end.failure(verdict));
+    }
+  }
+
   /// Like [Stage#failure] at the [#end], with this result's verdict below `explanation`.
   public AssertionError failure(String explanation) {
-    return withThrown(end.failure(explanation, Optional.of(verdict)));
+    return withThrown(end.failure(explanation, Optional.of(toString())));
   }
 
   private AssertionError withThrown(AssertionError error) {
@@ -101,9 +123,9 @@ public final class StageResult<S, E> {
     return error;
   }
 
-  /// Returns the verdict in one line.
+  /// Returns the verdict in one line, after any doubts and skips.
   @Override
   public String toString() {
-    return verdict;
+    return String.join(" ", Copy.with(judgement.lines(), verdict));
   }
 }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tern.checker.engine.Move;
 import tern.checker.engine.Step;
 import tern.engine.run.CheckListener;
 import tern.engine.usercode.OptionalWork;
@@ -27,8 +28,13 @@ import tern.engine.usercode.Watchdog;
 /// Makes a user's code fail only in optional work, which must leave the verdicts as they are.
 @Isolated("shortens the patience")
 class OptionalWorkTest {
-  private static final ActorSystem<String> IDLE =
-      actors -> actors.persistent().add("idler", new Idler());
+  /// Two nodes with a budget, whose only steps change nothing.
+  private static final TwoNodes IDLE =
+      new TwoNodes(
+          TwoNodes.BOTH_WAYS,
+          List.of(1),
+          (_, n) -> List.of(Move.owed("Idle", n, List.of())),
+          _ -> List.of());
 
   private final Semaphore gate = new Semaphore(0);
   private final AtomicInteger failures = new AtomicInteger();
@@ -49,24 +55,6 @@ class OptionalWorkTest {
     public List<Step<Integer, String>> steps(Integer n) {
       listing.run();
       return n < 5 ? List.of(new Step<>("Add", n + 1)) : List.of();
-    }
-  }
-
-  /// An actor whose only step changes nothing.
-  private record Idler() implements Actor<Integer, String> {
-    @Override
-    public Integer start(Context<String> me) {
-      return 0;
-    }
-
-    @Override
-    public void steps(Integer now, Steps<Integer, String> steps) {
-      steps.add("Idle", me -> now);
-    }
-
-    @Override
-    public Integer receive(Integer now, Address from, String message, Context<String> me) {
-      return now;
     }
   }
 
@@ -177,7 +165,7 @@ class OptionalWorkTest {
                   public void at(int states, int waiting, long transitions, int depth) {}
 
                   @Override
-                  public void found(Violation<World<String>, ActorEvent> violation) {
+                  public void found(Violation<List<Integer>, String> violation) {
                     reports.add(violation.property());
                   }
                 });

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import tern.checker.engine.InvalidProtocolException;
 import tern.harness.StageResult.Outcome;
 
 /// Staged searches, and timers with a budget.
@@ -127,6 +129,59 @@ class StageTest {
         "\"retries\": no violation in 5 states, but the search stopped at its limit; not checked: Answered",
         some.toString());
     assertThrows(AssertionError.class, some::requireReached);
+  }
+
+  private static String headline(StageResult<?, ?> result) {
+    var error = assertThrows(AssertionError.class, result::requireNoViolation);
+    return String.valueOf(error.getMessage()).lines().findFirst().orElseThrow();
+  }
+
+  @Test
+  void aDefaultLimitIsNotDecidedWhateverOtherLimitIsSet() {
+    var start =
+        Stage.of(new Machine<>(0, n -> Machine.go(n + 1)), Property.always("Low", n -> n < 160_000))
+            .maxTime(Duration.ofHours(1));
+    var result = start.explore("all", _ -> true);
+    assertEquals(Outcome.LIMIT, result.outcome());
+    assertEquals(
+        "Not decided: the search has reached the default limit on states; allow fewer events, or set maxStates",
+        headline(result));
+    assertTrue(result.toString().contains("Not decided: "), result::toString);
+  }
+
+  @Test
+  void aLimitThatIsSetHoldsForLaterStages() {
+    var later = sent(Stage.of(new Retries(20, 0), AT_MOST_TWICE).maxStates(5), 2);
+    assertEquals(Outcome.LIMIT, later.explore("more", at("client")).requireNoViolation().outcome());
+  }
+
+  @Test
+  void aSkippedInvariantIsNotCheckedInLaterStages() {
+    var start = Stage.of(new Retries(2, 0), AT_MOST_TWICE);
+    var result = sent(start.skip("AtMostTwice"), 3).explore("runs", at("server"));
+    assertTrue(result.requireNoViolation().toString().startsWith("Skipped: AtMostTwice."));
+    assertEquals(Outcome.VIOLATED, sent(start, 3).explore("runs", at("server")).outcome());
+    assertThrows(InvalidProtocolException.class, () -> start.skip("AtMostOnce"));
+  }
+
+  @Test
+  void aSearchThatCanCheckNoneOfThePropertiesIsNotDecided() {
+    var start = Stage.of(new Retries(2, 0));
+    assertTrue(headline(start.explore("all", _ -> true)).endsWith(".skip(\"no-property\")"));
+    start.skip("no-property").explore("all", _ -> true).requireNoViolation();
+  }
+
+  @Test
+  void aNetworkThatLeavesOutOrdersIsNotDecided() {
+    ActorSystem<String> system =
+        actors -> {
+          actors.add("client", 2, new Client());
+          actors.add("server", new Server());
+          actors.ordered().timeouts("retry", 1);
+        };
+    var start = Stage.of(Unreliable.of(system, 2, Fault.REORDER));
+    assertTrue(headline(start.explore("all", _ -> true)).endsWith(".skip(\"reordering\")"));
+    start.skip("reordering").explore("all", _ -> true).requireNoViolation();
   }
 
   @Test

@@ -4,14 +4,14 @@ import java.util.function.BooleanSupplier;
 import tern.harness.ActorEvent;
 import tern.harness.Unreliable;
 
-/// Tells which steps do not prevent a deadlock: faults, and deliveries to an actor that change
-/// nothing. Any other step does, as in TLC.
+/// Tells which steps do not prevent a deadlock: faults, and an actor's steps that change nothing.
+/// Any other step does, as in TLC.
 public final class DeadEnds {
   private DeadEnds() {}
 
   public static boolean isIdle(Object event, BooleanSupplier changesNothing) {
     return isFault(event)
-        || (unwrapped(event) instanceof ActorEvent.Receive && changesNothing.getAsBoolean());
+        || (unwrapped(event) instanceof ActorEvent && changesNothing.getAsBoolean());
   }
 
   /// Whether an event is a crash, or a fault of the network.
@@ -29,8 +29,6 @@ public final class DeadEnds {
 
   /// Says why a state is a dead end.
   public static String reason(boolean hasIdleSteps) {
-    return hasIdleSteps
-        ? "only faults or deliveries without effect are enabled"
-        : "no step is enabled";
+    return hasIdleSteps ? "only faults or steps without effect are enabled" : "no step is enabled";
   }
 }

@@ -19,6 +19,7 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.engine.actors.ActorWorld;
+import tern.engine.actors.DeadEnds;
 import tern.engine.actors.StableText;
 import tern.engine.explore.StateGraph;
 import tern.engine.reflect.Details;
@@ -121,6 +122,20 @@ public final class SymmetryReduction<S, E> implements StateMachine<S, E>, Bounde
   /// @param more the bounds in addition to those of the protocol
   public NodeSystem<S, ?, ?, E> searched(List<Predicate<S>> more) {
     return ofActors == null ? Guard.of(this) : Guard.reduced(system, more, ofActors);
+  }
+
+  /// Returns a property as that search must check it. Where a function chooses the representatives,
+  /// an actor's step to an equivalent state seems to change nothing, but prevents a deadlock.
+  public Property<S> searched(Property<S> property) {
+    return ofActors == null && property.kind() == Property.Kind.NO_DEADLOCK
+        ? new Property<>(
+            property.name(), property.kind(), it -> canGoOn(it) || property.test().test(it))
+        : property;
+  }
+
+  private boolean canGoOn(S state) {
+    return realSteps.apply(state).stream()
+        .anyMatch(step -> !DeadEnds.isIdle(step.event(), () -> step.next().equals(state)));
   }
 
   @Override

@@ -87,6 +87,9 @@ public final class CheckPlan<S, E> {
   private <N> SearchSpace<S, N, E> withProperties(
       NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions) {
     var searched = dropsStale ? staleReduction().searched(decidable()) : decidable();
+    if (symmetric) {
+      searched = searched.stream().map(reduction()::searched).toList();
+    }
     var all = new ArrayList<>(Questions.<S, N>of(searched));
     questions.stream().filter(it -> !skips.covers(it.name())).forEach(all::add);
     return new SearchSpace<>(system, all);

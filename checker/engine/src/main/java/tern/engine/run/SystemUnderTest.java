@@ -23,6 +23,7 @@ import tern.engine.warn.Checklist;
 import tern.engine.warn.DeclaredActions;
 import tern.engine.warn.FieldWatch;
 import tern.engine.warn.IgnoredDeclarations;
+import tern.engine.warn.IgnoredDeclarations.Assumption;
 import tern.engine.warn.Skips;
 import tern.engine.warn.VacuousPasses;
 import tern.harness.Property;
@@ -113,7 +114,7 @@ public sealed interface SystemUnderTest<S, E> {
     @Override
     public Replayer<S, E> replayer(
         List<Property<S>> checked, List<Property<S>> shown, Skips skips) {
-      IgnoredDeclarations.refuse(protocol, shown, Set.of());
+      IgnoredDeclarations.refuse(protocol, shown, Set.of(Assumption.BOUND));
       var all = new ArrayList<>(checked);
       if (lacksResults) {
         all.add(Property.always("the search for a completed operation", this::noteResults));

@@ -57,7 +57,8 @@ public final class VacuousPasses {
   }
 
   /// Warns of the nearest state that is no deadlock only because it allows a step that changes
-  /// nothing. In a `StateMachine`, such a step is the usual way to mark a proper end.
+  /// nothing. In a `StateMachine`, such a step is the usual way to mark a proper end. Among actors,
+  /// it prevents no deadlock.
   public static <S, E> List<String> ofHiddenDeadlock(
       NodeSystem<S, ?, ?, E> system, List<Property<S>> properties, StateGraph<S, E> graph) {
     var wanted = properties.stream().filter(it -> it.kind() == Property.Kind.NO_DEADLOCK).toList();
@@ -99,8 +100,9 @@ public final class VacuousPasses {
   }
 
   private static boolean canHideDeadlock(NodeSystem<?, ?, ?, ?> system) {
-    return !system.purse().isEmpty()
-        || system.links().stream().anyMatch(it -> it.kind() == Link.Kind.SET);
+    return !(Unreliable.unwrapped(system) instanceof ActorSystem)
+        && (!system.purse().isEmpty()
+            || system.links().stream().anyMatch(it -> it.kind() == Link.Kind.SET));
   }
 
   private static boolean holds(Property<?> property, StateGraph<?, ?> graph) {

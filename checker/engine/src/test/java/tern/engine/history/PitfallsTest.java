@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -131,7 +132,7 @@ class PitfallsTest {
 
   /// Asserts that every kind of search finds a deadlock with idle steps.
   private static void assertStuck(int steps, ActorSystem<String> system) {
-    var reason = "only faults or deliveries without effect are enabled";
+    var reason = "only faults or steps without effect are enabled";
     for (var check : List.of(Check.of(system), Check.of(system).symmetry(world -> world))) {
       var violation = check.run().violations().getFirst();
       assertEquals(steps, violation.path().length());
@@ -238,6 +239,75 @@ class PitfallsTest {
           s.add("counter", new Counter());
           s.persistent().noDeadlock();
         });
+  }
+
+  /// An actor that waits for a message. Meanwhile its timer only sets itself again, and its own
+  /// step does nothing.
+  private record Poller() implements Actor<Boolean, String> {
+    @Override
+    public Boolean start(Context<String> me) {
+      me.setTimer("poll");
+      return false;
+    }
+
+    @Override
+    public void steps(Boolean state, Steps<Boolean, String> steps) {
+      steps.add("Look", _ -> state);
+    }
+
+    @Override
+    public Boolean timeout(Boolean state, String timer, Context<String> me) {
+      me.setTimer("poll");
+      return state;
+    }
+
+    @Override
+    public Boolean receive(Boolean state, Address from, String message, Context<String> me) {
+      return true;
+    }
+  }
+
+  @Test
+  void aTimerOrAnOwnStepWithoutEffectDoesNotPreventADeadlock() {
+    assertStuck(
+        0,
+        s -> {
+          s.add("a", new Poller());
+          s.add("b", new Poller());
+          s.noDeadlock();
+        });
+  }
+
+  /// An actor that turns from one server to the other forever.
+  private record Turner() implements Actor<Address, String> {
+    @Override
+    public Address start(Context<String> me) {
+      return me.choose(me.group("server"));
+    }
+
+    @Override
+    public void steps(Address server, Steps<Address, String> steps) {
+      var servers = steps.group("server");
+      steps.add("Turn", _ -> servers.get(1 - servers.indexOf(server)));
+    }
+
+    @Override
+    public Address receive(Address server, Address from, String message, Context<String> me) {
+      return server;
+    }
+  }
+
+  @Test
+  void aStepToASymmetricStatePreventsADeadlock() {
+    ActorSystem<String> system =
+        s -> {
+          s.addSymmetric("server", 2, new Counter());
+          s.add("client", new Turner());
+          s.noDeadlock();
+        };
+    var first = new Walk<>(system).state();
+    assertEquals(1, Check.of(system).symmetry().requireHolds().states());
+    assertEquals(1, Check.of(system).symmetry(_ -> first).requireHolds().states());
   }
 
   @Test
@@ -368,6 +438,23 @@ class PitfallsTest {
     assertEverySearchRefuses(
         "properties() would be ignored; let Unpromising implement Promises", system);
     assertTrue(Check.of(system).check(new Unpromising().properties()).run().holds());
+  }
+
+  @Test
+  void boundsWithoutTheirInterfaceAreRefusedByEverySearch() {
+    record Climber(Integer initial) implements StateMachine<Integer, Object> {
+      @Override
+      public List<Step<Integer, Object>> steps(Integer n) {
+        return Machine.go(n + 1);
+      }
+
+      @SuppressWarnings("unused") // Tern finds it by reflection
+      List<Predicate<Integer>> bounds() {
+        return List.of(n -> n < 5);
+      }
+    }
+    assertEverySearchRefuses(
+        "bounds() would be ignored; let Climber implement Bounded", new Climber(0));
   }
 
   private static <S> void assertEverySearchRefuses(String text, NodeSystem<S, ?, ?, ?> system) {
