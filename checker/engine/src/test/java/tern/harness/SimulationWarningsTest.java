@@ -19,9 +19,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.Timer;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -213,10 +217,77 @@ final class SimulationWarningsTest {
             "threads", simulate((sim, it) -> once(sim, SimulationWarningsTest::startTimerThread))));
   }
 
+  private static void startSleeper() {
+    Thread.startVirtualThread(() -> LockSupport.parkNanos(Duration.ofDays(1).toNanos()));
+  }
+
   @Test
-  void aVirtualThreadIsTakenForACoroutine() {
+  void aVirtualThreadForWhichNoStepWaitsIsReportedWithThePlace() {
+    var fuzz = simulate((sim, _) -> once(sim, SimulationWarningsTest::startSleeper));
+    assertEquals(Verdict.NOT_DECIDED, fuzz.run().verdict());
+    assertFalse(fuzz.replay("Go at a").holds());
     assertEquals(
-        "", printed(simulate((sim, it) -> once(sim, () -> Thread.startVirtualThread(() -> {})))));
+        "Warning: tern.harness.SimulationWarningsTest.startSleeper has created a virtual thread for which no step waits, so its work was not ordered or checked; run it as a coroutine, or give the code an executor of its node.",
+        doubt("threads", fuzz));
+  }
+
+  @Test
+  void aVirtualThreadThatTakesItsTurnInALaterStepIsACoroutine() {
+    var fuzz =
+        simulate((sim, it) -> {
+          var turn = new Semaphore(0);
+          var end = new Semaphore(0);
+          Thread.startVirtualThread(() -> {
+            turn.acquireUninterruptibly();
+            it.count++;
+            end.release();
+          });
+          once(
+              sim,
+              () -> {
+                turn.release();
+                end.acquireUninterruptibly();
+              });
+        });
+    assertEquals("", printed(fuzz));
+    assertTrue(fuzz.replay("Go at a").holds());
+  }
+
+  private static CompletableFuture<?> withTimeout() {
+    return new CompletableFuture<>().orTimeout(1, TimeUnit.DAYS);
+  }
+
+  @Test
+  void theTimerOfTheJdkIsReportedAlthoughItsThreadExists() {
+    var futures = new ConcurrentLinkedQueue<CompletableFuture<?>>(List.of(withTimeout()));
+    var fuzz = simulate((sim, _) -> once(sim, () -> futures.add(withTimeout())));
+    assertEquals(Verdict.NOT_DECIDED, fuzz.run().verdict());
+    assertFalse(fuzz.replay("Go at a").holds());
+    assertEquals(
+        "Warning: the code has used the JDK's timer, as CompletableFuture.orTimeout does, so its timeouts were not ordered or checked; schedule them on an executor of its node.",
+        doubt("threads", fuzz));
+    futures.forEach(it -> it.cancel(/* mayInterruptIfRunning= */ false));
+  }
+
+  @Test
+  void aTimerOfTheJdkThatALaterStepCancelsIsReported() {
+    withTimeout().cancel(/* mayInterruptIfRunning= */ false);
+    var fuzz =
+        simulate((sim, _) -> {
+          var calls = new ArrayDeque<CompletableFuture<?>>();
+          once(sim, () -> calls.add(withTimeout()));
+          sim.node("b")
+              .step("Reply", () -> calls.remove().complete(null))
+              .when(() -> !calls.isEmpty());
+        });
+    assertTrue(fuzz.run().warnings().toString().contains("the JDK's timer"));
+  }
+
+  @Test
+  void aTimerOfOtherCodeIsNotReported() {
+    var other = withTimeout();
+    assertEquals("", printed(simulate((sim, it) -> once(sim, () -> it.count++))));
+    other.cancel(/* mayInterruptIfRunning= */ false);
   }
 
   @Test

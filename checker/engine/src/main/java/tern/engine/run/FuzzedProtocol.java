@@ -14,6 +14,8 @@ import tern.engine.fuzz.WalkSummary;
 import tern.engine.history.HistoryWatch;
 import tern.engine.simulator.CalmPhase;
 import tern.engine.simulator.DelayPolicy;
+import tern.engine.simulator.MutableSubject;
+import tern.engine.simulator.ThreadProbe;
 import tern.engine.system.CurrentViolations;
 import tern.engine.system.Mistakes;
 import tern.engine.system.Subject;
@@ -143,7 +145,9 @@ public final class FuzzedProtocol<S, E> {
   List<Warning> warnings(WalkSummary walks, boolean mayPass) {
     var warnings = new ArrayList<Warning>();
     if (mayPass && !isPrepared() && (slowReplayer == null || !walks.longest().isEmpty())) {
-      DeterminismCheck.doubt(plainReplayer().subject, walks.longest()).ifPresent(warnings::add);
+      var subject = plainReplayer().subject;
+      DeterminismCheck.doubt(subject, walks.longest()).ifPresent(warnings::add);
+      probeThreads(subject, walks.longest());
     }
     warnings.addAll(system.endRun());
     if (system.lacksResults() && !walks.isRemote()) {
@@ -152,6 +156,12 @@ public final class FuzzedProtocol<S, E> {
     takeCalmWarning().ifPresent(warnings::add);
     walks.warning().ifPresent(warnings::add);
     return warnings;
+  }
+
+  private static void probeThreads(Subject subject, List<String> steps) {
+    if (subject instanceof MutableSubject<?> mutable) {
+      new ThreadProbe(mutable, steps).run();
+    }
   }
 
   private Optional<Warning> takeCalmWarning() {
@@ -194,7 +204,11 @@ public final class FuzzedProtocol<S, E> {
 
   public ReplayedSchedule<S, E> replay(List<String> steps) {
     requireKnownSkips();
-    var schedule = plainReplayer().replayToFirstViolation(steps);
+    var replayer = plainReplayer();
+    var schedule = replayer.replayToFirstViolation(steps);
+    if (!replayer.subject.hasAbandonedWalk() && schedule.violated().isEmpty()) {
+      probeThreads(replayer.subject, schedule.steps());
+    }
     var ofCalm = takeCalmWarning().filter(it -> !it.isOfAbsence());
     var warnings = Stream.concat(system.lastingWarnings().stream(), ofCalm.stream()).toList();
     var judgement = new Judgement(/* isViolated= */ false, warnings, skips);

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.engine.history.HistoryWatch;
@@ -17,6 +19,14 @@ import tern.engine.text.Warning;
 final class SimulationWarnings implements HistoryWatch {
   /// The first place at which a step has created a platform thread.
   private volatile @Nullable String threadSite;
+
+  /// The first place at which a step has created a virtual thread.
+  private volatile @Nullable String virtualThreadSite;
+
+  private final AtomicLong virtualThreads = new AtomicLong();
+
+  /// Whether a step has waited since then, as it does for the turn of a coroutine.
+  private volatile boolean hasTurn;
 
   /// The name of a thread that has called the simulator although it does not run the walk.
   private volatile @Nullable String foreignThread;
@@ -77,6 +87,35 @@ final class SimulationWarnings implements HistoryWatch {
   /// Notes the method in which a step has created a platform thread.
   void noteThread(String site) {
     threadSite = site;
+  }
+
+  /// Notes that a step has created a virtual thread, in the method that `site` finds.
+  void noteVirtualThread(Supplier<String> site) {
+    if (virtualThreads.getAndIncrement() == 0) {
+      virtualThreadSite = site.get();
+    }
+  }
+
+  long virtualThreads() {
+    return virtualThreads.get();
+  }
+
+  void noteTurn() {
+    hasTurn = true;
+  }
+
+  /// Whether the code has created a virtual thread, and no step has waited since.
+  boolean lacksTurn() {
+    return !hasTurn && virtualThreads() > 0;
+  }
+
+  void doubtIfLacksTurn() {
+    if (lacksTurn()) {
+      var text =
+          "%s has created a virtual thread for which no step waits, so its work was not ordered or checked; run it as a coroutine, or give the code an executor of its node"
+              .formatted(virtualThreadSite);
+      noteMistake(Warning.doubt(Doubt.THREADS, text).lasting());
+    }
   }
 
   void noteTaken(EnabledStep step) {
