@@ -50,7 +50,7 @@ final class RefusedSpecTest {
     assertHas(inline, lines.get(0));
     assertHas("PROPERTY Labelled", lines.get(1));
     assertHas(inline, lines.get(1));
-    assertHas("specifications as a conjunction" + CURRENT, lines.get(2));
+    assertHas("outside \\A and operators with parameters" + CURRENT, lines.get(2));
   }
 
   @Test
@@ -79,6 +79,14 @@ final class RefusedSpecTest {
           "write SUBSET (a..b) or SUBSET (S \\X T)" + CURRENT,
           explore(2, "Spec == x \\in SUBSET %s /\\ [][x' = x]_x".formatted(set), ""));
     }
+  }
+
+  @Test
+  void aPossibleStateIsNotDecided() throws IOException {
+    var definitions = "Spec == x = 0 /\\ [][x' = 0]_x\nZero == x = 0\nOne == x = 1";
+    assertHas(
+        "Not decided: Tern cannot check the _POSSIBLE One",
+        explore(2, definitions, "INVARIANT Zero _POSSIBLE One"));
   }
 
   @Test

@@ -199,15 +199,22 @@ public final class ConfigFile {
     return names(CHECK_DEADLOCK).contains("FALSE");
   }
 
-  /// Returns a doubt for each `POSTCONDITION`, which only TLC's own search could decide.
+  /// Returns a doubt for each `POSTCONDITION` and `_POSSIBLE`, which only TLC's own search could
+  /// decide.
   public List<Warning> postconditions() {
-    return names(Set.of("POSTCONDITION", "POSTCONDITIONS")).stream()
+    return Stream.concat(
+            doubts("POSTCONDITION", names(Set.of("POSTCONDITION", "POSTCONDITIONS"))),
+            doubts("_POSSIBLE", names(Set.of("_POSSIBLE"))))
+        .toList();
+  }
+
+  private static Stream<Warning> doubts(String keyword, List<String> names) {
+    return names.stream()
         .map(it ->
             Warning.doubtAbout(
                 List.of(it),
-                "Tern cannot check the POSTCONDITION %s; remove it, or run TLC itself"
-                    .formatted(it)))
-        .toList();
+                "Tern cannot check the %s %s; remove it, or run TLC itself"
+                    .formatted(keyword, it)));
   }
 
   /// Returns a copy for TLC, without the entries that have one of these keywords. The other entries

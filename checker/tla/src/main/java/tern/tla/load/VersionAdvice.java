@@ -27,7 +27,9 @@ record VersionAdvice(Path module, TlcJar tlc) {
           new Rule(
               "cannot handle the temporal formula",
               "write the formula without labels and without operators that have parameters"),
-          new Rule("actions must be of forms", "write a \\A over specifications as a conjunction"),
+          new Rule(
+              "actions must be of forms",
+              "write each [][A]_v as a conjunct of its own, outside \\A and operators with parameters"),
           new Rule(
               "unable to fingerprint.*Attempted to (check equality|compare)",
               "give each variable values of one type"));
