@@ -150,7 +150,7 @@ public final class Fuzz<S, E> {
   }
 
   /// Sets the time limit of the run (default: none). The initial states are checked before any
-  /// walk, for at most half of this time.
+  /// walk, for at most half of this time. A run that leaves some unchecked is not decided.
   public Fuzz<S, E> time(Duration time) {
     plan.time = time;
     return this;

@@ -80,6 +80,15 @@ class FuzzInitialStatesTest {
     assertEquals(List.of("9,999" + UNCHECKED), result.warnings());
   }
 
+  @Test
+  void aRunThatLeavesSomeUncheckedIsNotDecided() {
+    var result =
+        fuzz.always("Usual", it -> it.layout >= 0).time(Duration.ofNanos(1)).skip("no-step").run();
+    assertEquals(Verdict.NOT_DECIDED, result.verdict());
+    var remedy = UNCHECKED + "; raise the time limit, or limit only the events";
+    assertTrue(result.toString().contains(remedy), result.toString());
+  }
+
   /// A step may cost so much that the time limit allows only one round.
   @Test
   void underATimeLimitCheapChecksComeBeforeAnyWalk() {
@@ -150,7 +159,7 @@ class FuzzInitialStatesTest {
             .time(Duration.ofSeconds(1))
             .run();
     assertEquals(Set.of("Few"), result.violations().keySet());
-    var left = result.warnings().getFirst().replace(UNCHECKED, "").replace(",", "");
+    var left = result.warnings().getFirst().replaceFirst(UNCHECKED + ".*", "").replace(",", "");
     assertTrue(Integer.parseInt(left) >= LAYOUTS - 251, left);
   }
 }

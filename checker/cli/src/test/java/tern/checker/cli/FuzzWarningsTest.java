@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.engine.Step;
 import tern.engine.run.JqwikSummary;
 import tern.harness.Fuzz;
+import tern.harness.Promises;
+import tern.harness.Property;
 import tern.harness.StateMachine;
 
 /// Tests that `tern fuzz`, [Fuzz] and the sampler that jqwik uses give the same warnings about a
@@ -82,6 +84,52 @@ final class FuzzWarningsTest {
     var outcome = MainTest.tern("fuzz", Lamp.class.getName(), "--events", "100", predicate);
     assertEquals(2, outcome.status(), outcome.toString());
     assertTrue(outcome.err().contains(expected), outcome.toString());
+  }
+
+  /// Violates `Low` after two steps, and throws after three.
+  public record Ramp() implements StateMachine<Ramp.Height, String>, Promises<Ramp.Height> {
+    public record Height(int n) {}
+
+    @Override
+    public Height initial() {
+      return new Height(0);
+    }
+
+    @Override
+    public List<Step<Height, String>> steps(Height state) {
+      if (state.n == 3) {
+        throw new IllegalStateException("boom");
+      }
+      return List.of(new Step<>("Up", new Height(state.n + 1)));
+    }
+
+    @Override
+    public List<Property<Height>> properties() {
+      return List.of(Property.always("Low", it -> it.n < 2));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n = 5, 100, 2, true", "n = 5, 2, 0, false", "n = 3, 100, 1, true"})
+  void aSearchForAPredicateNamesWhatItMeets(
+      String predicate, String steps, int status, boolean throwsOnTheWay) {
+    var outcome =
+        MainTest.tern(
+            "fuzz",
+            Ramp.class.getName(),
+            predicate,
+            "--events",
+            "200",
+            "--steps",
+            steps,
+            "--random-seed",
+            "1");
+    assertEquals(status, outcome.status(), outcome.toString());
+    assertTrue(outcome.out().contains("Warning: a walk violated Low"), outcome.out());
+    assertEquals(
+        throwsOnTheWay,
+        outcome.out().contains("a walk threw IllegalStateException: boom"),
+        outcome.out());
   }
 
   private static List<String> warningsOf(Doubt doubt) {

@@ -24,6 +24,7 @@ final class InitialStates {
   private final Set<String> violated = new HashSet<>();
   private final long total;
   private long unchecked;
+  private boolean isOutOfTime;
 
   /// The step to an initial state that has shown a mistake in the protocol, or null.
   private volatile @Nullable List<String> failed;
@@ -44,10 +45,14 @@ final class InitialStates {
     return unchecked == 0;
   }
 
-  /// Checks states until `isOver`, or until one has a new violation. Returns whether one has.
-  boolean checkUntil(BooleanSupplier isOver) {
+  /// Checks states until `isTimeUp`, or until one has a new violation. Returns whether one has.
+  boolean checkUntil(BooleanSupplier isTimeUp) {
     int known = violated.size();
-    while (!areChecked() && violated.size() == known && !isOver.getAsBoolean()) {
+    while (!areChecked() && violated.size() == known) {
+      if (isTimeUp.getAsBoolean()) {
+        isOutOfTime = true;
+        break;
+      }
       if (unchecked % STATES_PER_TIDY == 0) {
         subject.tidy();
       }
@@ -78,9 +83,12 @@ final class InitialStates {
     return Optional.ofNullable(failed);
   }
 
-  /// Returns a warning with the number of states that are left, if there are any.
+  /// Returns a doubt with the number of states that are left, if there are any.
   Optional<Warning> warning() {
     var text = Text.format("%,d of %,d initial states were not checked", unchecked, total);
-    return areChecked() ? Optional.empty() : Optional.of(Warning.note(text).lasting());
+    var remedy = isOutOfTime ? "; raise the time limit, or limit only the events" : "";
+    return areChecked()
+        ? Optional.empty()
+        : Optional.of(Warning.unfinished(text + remedy).lasting());
   }
 }

@@ -2,8 +2,10 @@ package tern.engine.run;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
@@ -16,6 +18,7 @@ import tern.engine.shrink.Triage;
 import tern.engine.simulator.SimulationChecklists;
 import tern.engine.system.CurrentViolations;
 import tern.engine.system.Subject;
+import tern.engine.system.Thrown;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
@@ -44,6 +47,9 @@ public final class FuzzSearch<S, E> {
 
   private final Set<String> seen = new TreeSet<>();
   private final List<String> notes = new ArrayList<>();
+
+  /// A warning for each violation that the run has met but does not report, by its name.
+  private final Map<String, Warning> unsought = new TreeMap<>();
 
   /// The warnings about a failure that has ended the run.
   private final List<Warning> failures = new ArrayList<>();
@@ -183,6 +189,7 @@ public final class FuzzSearch<S, E> {
   /// Shrinks, confirms and reports the new violations among these.
   private void examine(List<RawViolation> violations) {
     violations.forEach(it -> seen.add(it.name()));
+    violations.forEach(this::warnIfUnsought);
     if (!campaign.isBroken()) {
       violations.stream()
           .filter(this::isUnreported)
@@ -194,6 +201,22 @@ public final class FuzzSearch<S, E> {
       if (!isDone() && isWanted(raw) && !(isFound(raw.name()) && isTimeUp.getAsBoolean())) {
         examine(raw);
       }
+    }
+  }
+
+  /// Keeps a warning about a violation that a search for a predicate has met. An exception is a
+  /// doubt, since it may hide the states that follow. A prepared subject lists its own violations.
+  private void warnIfUnsought(RawViolation raw) {
+    if (raw.name().endsWith(CurrentViolations.GOAL) || isWanted(raw)) {
+      return;
+    }
+    var remedy = "; fuzz without the predicate to see the trace";
+    if (raw.exception() != null) {
+      var text = "a walk threw " + Thrown.ofProtocol(raw.exception()).description();
+      unsought.putIfAbsent(raw.name(), Warning.unfinished(text + remedy).lasting());
+    } else if (!fuzzed.isPrepared()) {
+      unsought.putIfAbsent(
+          raw.name(), Warning.note("a walk violated " + raw.name() + remedy).lasting());
     }
   }
 
@@ -245,6 +268,7 @@ public final class FuzzSearch<S, E> {
   private List<Warning> warnings(boolean holds, List<String> unreached) {
     var warnings = new ArrayList<>(campaign.warning().stream().toList());
     warnings.addAll(failures);
+    warnings.addAll(unsought.values());
     if (campaign.isBroken() || error != null) { // the protocol must not run again
       warnings.addAll(fuzzed.system.lastingWarnings());
     } else {

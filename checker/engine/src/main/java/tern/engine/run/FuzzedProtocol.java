@@ -169,7 +169,7 @@ public final class FuzzedProtocol<S, E> {
     return system.calmPhase().flatMap(CalmPhase::takeWarning).filter(_ -> hasGoals);
   }
 
-  private boolean isPrepared() {
+  boolean isPrepared() {
     return system instanceof SystemUnderTest.OfSubject;
   }
 
