@@ -93,6 +93,7 @@ public final class TestFile implements Capabilities.TestWriter {
 
   @Override
   public void write() {
-    OutputFile.write(file, TestSource.of(packageName, className, cases), TestSource::isGenerated);
+    var text = TestSource.of(packageName, className, cases);
+    OutputFile.write(file, text, old -> TestSource.isUnedited(old, text));
   }
 }

@@ -1,9 +1,11 @@
 package tern.checker.scenario;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -25,6 +27,7 @@ import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.session.Client;
+import tern.tla.support.Sha256;
 
 /// Generates the source of a JUnit test class that replays traces with [Scenario]. The methods are
 /// written first, and collect the imports and constants that they use; the class is then assembled
@@ -32,6 +35,12 @@ import tern.kernel.session.Client;
 public final class TestSource {
   /// The comment of every generated class.
   private static final String MARK = "/// Written by `tern replay --as-test`.";
+
+  /// The beginning of the last line, whose checksum shows whether the class has been edited.
+  private static final String CHECKSUM =
+      "// Tern replaces this file only while it is unedited. Checksum: ";
+
+  private static final int CHECKSUM_BYTES = 8;
 
   /// A trace that becomes one test method.
   ///
@@ -75,6 +84,21 @@ public final class TestSource {
     return source.lines().anyMatch(MARK::equals);
   }
 
+  /// Whether nobody has edited a generated source, apart from its line ends. Older releases wrote
+  /// no checksum, so their source counts as unedited only if its `replacement` has the same class.
+  public static boolean isUnedited(String source, String replacement) {
+    var text = source.strip().replace("\r\n", "\n") + "\n";
+    int end = text.lastIndexOf("\n" + CHECKSUM);
+    return end < 0
+        ? withChecksum(text).equals(replacement)
+        : withChecksum(text.substring(0, end)).equals(text);
+  }
+
+  private static String withChecksum(String text) {
+    byte[] digest = Sha256.create().digest(text.getBytes(UTF_8));
+    return text + "\n" + CHECKSUM + HexFormat.of().formatHex(digest, 0, CHECKSUM_BYTES) + "\n";
+  }
+
   /// Returns the source of a class with one test method for each trace. Each method expects the
   /// assertion failures and violations that its trace ends in.
   ///
@@ -83,7 +107,7 @@ public final class TestSource {
   public static String of(String packageName, String name, List<Case> cases) {
     var source = new TestSource();
     cases.forEach(source::addMethod);
-    return source.text(packageName, name);
+    return withChecksum(source.text(packageName, name));
   }
 
   private String text(String packageName, String name) {

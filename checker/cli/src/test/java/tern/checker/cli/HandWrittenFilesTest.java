@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.binding.Installation;
 
 /// Tests that no command replaces a user's source file.
@@ -65,5 +66,40 @@ final class HandWrittenFilesTest {
     Files.writeString(directory.resolve(name), generated + "\n");
     assertEquals("", refusal(command, name));
     assertEquals(generated, Files.readString(directory.resolve(name)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aGeneratedTestIsKeptOnceItIsEdited(boolean hasChecksum) throws IOException {
+    assertEquals("", refusal("replay TRACE --as-test", "MineTest.java"));
+    var file = directory.resolve("MineTest.java");
+    var generated = Files.readString(file);
+    var unedited = hasChecksum ? generated : generated.replaceFirst("\n//.*Checksum.*\n", "");
+    var edited = unedited.replace("\n}\n", "\n  void mine() {}\n}\n");
+
+    Files.writeString(file, edited);
+    assertTrue(refusal("replay TRACE --as-test", "MineTest.java").contains("hand-written"));
+    assertEquals(edited, Files.readString(file));
+
+    Files.writeString(file, unedited.replace("\n", "\r\n"));
+    assertEquals("", refusal("replay TRACE --as-test", "MineTest.java"));
+    assertEquals(generated, Files.readString(file));
+
+    // Without a checksum, a test of other traces cannot be told from an edited one.
+    Files.writeString(file, unedited);
+    assertEquals(hasChecksum, refusal("replay TRACE TRACE --as-test", "MineTest.java").isEmpty());
+  }
+
+  @Test
+  void theFuzzerKeepsAnEditedTest() throws IOException {
+    var command = "fuzz cancel --until first --threads 1 --random-seed 1 --output";
+    assertEquals("", refusal(command, "found"));
+    try (var files = Files.list(directory.resolve("found"))) {
+      var test = files.filter(it -> it.toString().endsWith(".java")).findFirst().orElseThrow();
+      var edited = Files.readString(test).replace("\n}\n", "\n  void mine() {}\n}\n");
+      Files.writeString(test, edited);
+      assertEquals("", refusal(command, "found"));
+      assertEquals(edited, Files.readString(test));
+    }
   }
 }
