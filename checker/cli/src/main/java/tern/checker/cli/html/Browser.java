@@ -6,6 +6,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import tern.tla.UserError;
+import tern.tla.support.Cleanup;
 import tern.tla.support.OutputFile;
 import tern.tla.support.TextFiles;
 
@@ -61,12 +63,30 @@ public final class Browser {
               "${BROWSER:-$1} \"$2\" >/dev/null 2>&1 &",
               "sh",
               opener,
-              address.toString())
+              withoutSecret(address).toString())
           .start()
           .onExit()
           .join();
-    } catch (IOException _) {
+    } catch (IOException | UserError _) {
       // The user can still open the address that was printed.
     }
+  }
+
+  /// Returns an address for the browser's command line, which every user of the machine can read. A
+  /// server's address is secret, so a file that only this user can read redirects to it.
+  static URI withoutSecret(URI address) throws IOException {
+    if ("file".equals(address.getScheme())) {
+      return address;
+    }
+    var file = Files.createTempFile(Cleanup.temporaryDirectory(), "open-", ".html");
+    var page =
+        """
+        <!doctype html>
+        <title>Tern</title>
+        <meta http-equiv="refresh" content="0; url=%s">
+        <a href="%1$s">Open the page</a>
+        """
+            .formatted(address);
+    return Files.writeString(file, page).toUri();
   }
 }
