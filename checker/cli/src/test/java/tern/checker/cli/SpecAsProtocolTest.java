@@ -277,4 +277,24 @@ final class SpecAsProtocolTest {
         2, "--config applies only to a TLA\\+ spec", "explore", "cancel", "--config", spec);
     Stream.of("check", "liveness").forEach(it -> assertPrints(2, "is a TLA\\+ spec", it, spec));
   }
+
+  @Test
+  @Tag("exhaustive")
+  void theSuffixOfAModuleMayHaveCapitals(@TempDir Path shop) throws IOException {
+    var module =
+        """
+        ---- MODULE Shop ----
+        EXTENDS Naturals
+        VARIABLE sold
+        Init == sold = 0
+        Next == sold' = (sold + 1) %% 3
+        Few == sold < %d
+        ====
+        """;
+    Files.writeString(shop.resolve("Shop.tla"), module.formatted(3)); // must not be read instead
+    Files.writeString(shop.resolve("Shop.TLA"), module.formatted(2));
+    Files.writeString(shop.resolve("Shop.cfg"), "INIT Init NEXT Next INVARIANT Few");
+    var out = MainTest.tern(1, "explore TMP/Shop.TLA", shop).out();
+    assertTrue(out.contains("Few does not hold after 2 steps"), out);
+  }
 }

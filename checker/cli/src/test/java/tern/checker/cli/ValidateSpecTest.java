@@ -66,4 +66,14 @@ final class ValidateSpecTest {
     assertEquals(2, outcome.status());
     assertTrue(outcome.err().contains("cannot be combined with --kernel-only"), outcome.err());
   }
+
+  @Test
+  @Tag("exhaustive")
+  void anErrorInALogShowsWhatToCorrect() throws IOException {
+    assertEquals(
+        "tern: log:1: not a valid action name: \" Up \"\n", validate("{'action':' Up '}").err());
+    assertEquals(
+        "tern: log:1: not a trace: expected a JSON object on each line, ITF, or TLC's text (State 1: ...); remove any other line, such as a comment\n",
+        validate("# of today\n{'action':'Up'}").err());
+  }
 }

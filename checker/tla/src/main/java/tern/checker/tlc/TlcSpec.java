@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -50,7 +51,7 @@ public record TlcSpec(Path module, String config, List<Path> library) {
 
   private static Path checkedModule(Path module) {
     var file = module.toAbsolutePath().normalize();
-    if (!file.toString().endsWith(".tla") || !Files.isRegularFile(file)) {
+    if (!file.toString().toLowerCase(Locale.ROOT).endsWith(".tla") || !Files.isRegularFile(file)) {
       throw new UserError("no such module: " + file);
     }
     return file;

@@ -3,6 +3,7 @@ package tern.tla.load;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,8 @@ import tern.tla.support.TextFiles;
 ///
 /// TLC treats `Name.class` beside `Name.tla` as Java overrides of the module's operators. A
 /// protocol's class is not such an override, so if the directory holds one, its modules and its
-/// other classes are copied to a temporary directory. A real override uses TLC's values.
+/// other classes are copied to a temporary directory. A real override uses TLC's values. They are
+/// also copied if the module's suffix has capitals, since TLC finds only `Name.tla`.
 ///
 /// @param module the module, or its copy
 /// @param copies the directory of the copies, which [#close] deletes; null if nothing was copied
@@ -34,7 +36,9 @@ public record ApartFromClasses(Path module, @Nullable Path copies) implements Au
           kept.add(file);
         }
       }
-      return kept.equals(used) ? new ApartFromClasses(path, null) : copy(path, kept);
+      return kept.equals(used) && path.endsWith(nameForTlc(path))
+          ? new ApartFromClasses(path, null)
+          : copy(path, kept);
     } catch (IOException e) {
       throw new UserError("cannot copy the modules in " + place + ": " + TextFiles.reason(e), e);
     }
@@ -67,7 +71,13 @@ public record ApartFromClasses(Path module, @Nullable Path copies) implements Au
     for (var file : files) {
       Files.copy(file, copies.resolve(file.getFileName()));
     }
-    return new ApartFromClasses(copies.resolve(path.getFileName()), copies);
+    var module =
+        Files.copy(path, copies.resolve(nameForTlc(path)), StandardCopyOption.REPLACE_EXISTING);
+    return new ApartFromClasses(module, copies);
+  }
+
+  private static String nameForTlc(Path module) {
+    return String.valueOf(module.getFileName()).replaceFirst("(?i)\\.tla$", ".tla");
   }
 
   @Override

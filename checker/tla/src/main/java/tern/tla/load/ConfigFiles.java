@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -26,12 +27,12 @@ public final class ConfigFiles {
 
   /// Returns the path of the `.cfg` file that has a module's name.
   public static Path beside(Path module) {
-    var name = String.valueOf(module.getFileName()).replaceFirst("\\.tla$", "");
+    var name = String.valueOf(module.getFileName()).replaceFirst("(?i)\\.tla$", "");
     return module.resolveSibling(name + ".cfg");
   }
 
   public static ConfigFile read(Path file) {
-    if (file.toString().endsWith(".tla")) {
+    if (file.toString().toLowerCase(Locale.ROOT).endsWith(".tla")) {
       throw new UserError(file + " is a TLA+ module, not a configuration: name a .cfg file");
     }
     return new ConfigFile(place(file), TextFiles.read(file));

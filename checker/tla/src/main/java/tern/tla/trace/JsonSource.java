@@ -87,6 +87,15 @@ final class JsonSource {
 
   /// Returns the beginning of a text on one line, for an error message.
   static String brief(String text) {
-    return Excerpt.of(text.strip().replaceAll("\\p{Cntrl}", "?"), EXCERPT_LENGTH);
+    return excerpt(text.strip());
+  }
+
+  /// Like [#brief], but in quotes, and with any spaces around the text.
+  static String quoted(String text) {
+    return '"' + excerpt(text) + '"';
+  }
+
+  private static String excerpt(String text) {
+    return Excerpt.of(text.replaceAll("\\p{Cntrl}", "?"), EXCERPT_LENGTH);
   }
 }

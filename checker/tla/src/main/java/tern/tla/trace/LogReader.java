@@ -169,7 +169,11 @@ public final class LogReader {
     } catch (TraceFormatException tooLarge) {
       throw problem == null ? tooLarge : problem;
     }
-    var trace = TraceReader.parseSteps(file, text, spec);
+    var formats =
+        rules == Rules.OF_CEPH
+            ? TraceReader.FORMATS
+            : "a JSON object on each line, ITF, or TLC's text (State 1: ...); remove any other line, such as a comment";
+    var trace = TraceReader.parseSteps(file, text, spec, formats);
     var schema = new ValueSchema.RecordOf(new TreeMap<>(spec.variables()));
     var steps = withInit(trace.steps()).iterator();
     return new Contents(

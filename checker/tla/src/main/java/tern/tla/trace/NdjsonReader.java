@@ -239,7 +239,7 @@ final class NdjsonReader {
   private static String identifier(String kind, String name) {
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
-          "not a valid " + kind + " name: " + JsonSource.brief(name));
+          "not a valid " + kind + " name: " + JsonSource.quoted(name));
     }
     return name;
   }

@@ -23,6 +23,10 @@ public final class TraceReader {
       Pattern.compile(
           "(?m)(?:^|Error: )((?:Invariant|(?:Action p|Temporal p|P)ropert).{0,200}? violated|Deadlock reached)");
 
+  /// The formats of a trace that needs a header, for an error message.
+  static final String FORMATS =
+      "Tern's NDJSON (its first line begins with {\"tern\": 1), ITF, or TLC's text (State 1: ...); take the .ndjson file that Tern's --output writes";
+
   private TraceReader() {}
 
   /// Returns the contents of a trace file. Throws [TraceFormatException] if the trace is too large
@@ -64,7 +68,7 @@ public final class TraceReader {
   /// Parses the trace in `text`, the contents of `file`. Rejects a trace that records the states of
   /// only some of its steps.
   public static Trace parse(String file, String text, TraceSpec spec) {
-    Trace trace = parseSteps(file, text, spec);
+    Trace trace = parseSteps(file, text, spec, FORMATS);
     checkForm(trace);
     return trace;
   }
@@ -79,19 +83,17 @@ public final class TraceReader {
 
   /// Parses the trace in `text`, the contents of `file`. Unlike `parse`, accepts a trace in which
   /// only some steps record a state.
-  static Trace parseSteps(String file, String text, TraceSpec spec) {
+  ///
+  /// @param formats the formats that the error about any other text names
+  static Trace parseSteps(String file, String text, TraceSpec spec, String formats) {
     if (text.isBlank()) {
       throw new TraceFormatException(file, 1, "the file is empty");
     }
     return JsonSource.looksLikeTrace(text)
         ? JsonTrace.parse(file, text, spec)
         : TlcTrace.parse(file, text, spec)
-            .orElseThrow(() ->
-                new TraceFormatException(
-                    file,
-                    1,
-                    "not a trace: expected Tern's NDJSON (its first line begins with"
-                        + " {\"tern\": 1), ITF, or TLC's text (State 1: ...); take the .ndjson file that Tern's --output writes"));
+            .orElseThrow(
+                () -> new TraceFormatException(file, 1, "not a trace: expected " + formats));
   }
 
   /// Returns the line that says which violation TLC reports in `text`, if it reports one.

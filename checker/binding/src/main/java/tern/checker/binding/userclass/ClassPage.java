@@ -44,7 +44,7 @@ public final class ClassPage {
 
   /// Returns the name of a class or file without its package, directory and extension.
   public static String shortName(String name) {
-    return name.replaceFirst("\\.(java|tla)$", "").replaceFirst(".*[.$/]", "");
+    return name.replaceFirst("(?i)\\.(java|tla)$", "").replaceFirst(".*[.$/]", "");
   }
 
   /// Returns the values from `--set` in the page's format, which has a line for each `NAME=VALUE`.

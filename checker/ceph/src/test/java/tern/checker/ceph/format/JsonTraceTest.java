@@ -139,7 +139,7 @@ final class JsonTraceTest {
           "action":"RemoteWaiter","param":{"r":0}          | a step has no key param, did you mean params?
           "action":"RemoteWaiter","params":{"r":0,"r":1}   | "r" occurs twice
           "action":"RemoteWaiter","params":[0]             | expected an object, found [0]
-          "action":"\\u001b[31mred"                        | not a valid action name: ?[31mred
+          "action":"\\u001b[31mred"                        | not a valid action name: "?[31mred"
           "action":"RemoteWaiter","params":{"r":99999999999} | an integer does not fit in TLC's 32 bits: 99999999999
           "state":NaN                                      | invalid JSON at column 13: Non-standard token 'NaN'
           "params":{"r":0}                                 | this step has parameters but no action

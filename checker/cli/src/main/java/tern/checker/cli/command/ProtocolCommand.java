@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Predicate;
@@ -67,7 +68,7 @@ public abstract class ProtocolCommand extends BindingCommand {
   }
 
   private static boolean isSpec(String word) {
-    return word.endsWith(".tla");
+    return word.toLowerCase(Locale.ROOT).endsWith(".tla");
   }
 
   @Override
