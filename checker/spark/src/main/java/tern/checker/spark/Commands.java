@@ -43,7 +43,9 @@ public final class Commands implements SparkCommands {
       throw new UserError(
           "--symmetry for actors does not run on Spark, since every process would hold every state; leave out --symmetry or --spark");
     }
-    return new DistributedSearch<>(SparkConnection.of(master), binding, directory, notes)
-        .run(limits, progress);
+    var session = SparkConnection.of(master);
+    try (var work = new WorkDirectory(directory, session.context().hadoopConfiguration())) {
+      return new DistributedSearch<>(session, binding, work, notes).run(limits, progress);
+    }
   }
 }

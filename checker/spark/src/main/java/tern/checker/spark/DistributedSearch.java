@@ -39,13 +39,17 @@ final class DistributedSearch<S, E> {
   private final ShippedBinding shipped;
   private final Broadcast<SerializableConfiguration> hadoop;
 
-  /// Starts a search in a work directory, or reads the levels that it has.
+  /// Starts a search in a work directory, or reads the levels that it has. The caller closes the
+  /// directory.
   DistributedSearch(
-      SparkConnection session, Binding<S, ?, E> binding, String directory, Consumer<String> notes) {
+      SparkConnection session,
+      Binding<S, ?, E> binding,
+      WorkDirectory directory,
+      Consumer<String> notes) {
     var configuration = session.context().hadoopConfiguration();
     this.session = session;
     this.name = binding.name();
-    this.stored = new StoredSearch<>(binding, new WorkDirectory(directory, configuration));
+    this.stored = new StoredSearch<>(binding, directory);
     var initial = stored.system.initialValues(); // refuses a class before anything is written
     stored.directory.open(Identity.of(binding), notes);
     stored.readUpTo(Integer.MAX_VALUE);

@@ -36,9 +36,9 @@ import tern.tla.support.Excerpt;
 /// last, so a level is either whole or absent. Each file is a sequence of blocks, and a block is
 /// its length, its CRC-32C and its bytes.
 ///
-/// Nothing locks the directory. Finishing a level deletes every other file of that level, so two
-/// drivers can delete each other's files.
-final class WorkDirectory {
+/// Finishing a level deletes every other file of that level, so a driver holds a [DriverLock] from
+/// [#open] until [#close]. An executor needs none.
+final class WorkDirectory implements AutoCloseable {
   private static final String IDENTITY = "search";
   private static final String DRAFT = "draft-";
   private static final int BLOCK_HEADER = 2 * Integer.BYTES;
@@ -49,6 +49,7 @@ final class WorkDirectory {
   private final String name;
   private final Path root;
   private final FileSystem files;
+  private @Nullable DriverLock lock;
 
   WorkDirectory(String name, Configuration hadoop) {
     this.name = name;
@@ -67,8 +68,8 @@ final class WorkDirectory {
     return root.toString();
   }
 
-  /// Prepares the directory for a search, or checks that it belongs to the same search. Another
-  /// version's search of the same model is set aside, with a line to `notes`.
+  /// Prepares the directory for a search, or checks that it belongs to the same search, and locks
+  /// it. Another version's search of the same model is set aside, with a line to `notes`.
   void open(SequencedMap<String, String> identity, Consumer<String> notes) {
     var file = new Path(root, IDENTITY);
     if (!orFail("read", () -> files.exists(file))) {
@@ -80,12 +81,30 @@ final class WorkDirectory {
     var stored = readObject(file, Map.class);
     if (Objects.equals(stored.get(Identity.MODEL), identity.get(Identity.MODEL))
         && !Objects.equals(stored.get(Identity.VERSION), identity.get(Identity.VERSION))) {
+      takeLock().close(); // that version may still be running
       notes.accept(
           "%s was written by another version of Tern, so the exploration starts again; the old directory is kept as %s"
               .formatted(name, orFail("rename", this::setAside)));
       createAtomically(file, identity);
-      return;
+    } else {
+      requireSame(stored, identity);
     }
+    lock = takeLock();
+  }
+
+  private DriverLock takeLock() {
+    return orFail("write to", () -> DriverLock.take(files, root, DriverLock.PATIENCE))
+        .orElseThrow(this::inUseError);
+  }
+
+  @Override
+  public void close() {
+    if (lock != null) {
+      lock.close();
+    }
+  }
+
+  private void requireSame(Map<?, ?> stored, SequencedMap<String, String> identity) {
     identity.forEach((key, wanted) -> {
       var found = String.valueOf(stored.get(key));
       if (!found.equals(wanted)) {
@@ -124,6 +143,9 @@ final class WorkDirectory {
 
   /// Marks a level as finished, and deletes the files of its failed attempts.
   void finishLevel(int depth, Level level) {
+    if (!orFail("read", Objects.requireNonNull(lock)::isHeld)) {
+      throw inUseError();
+    }
     createAtomically(doneFile(depth), level);
     var kept = level.parts().stream().map(Level.Part::file).toList();
     var directory = levelDirectory(depth);

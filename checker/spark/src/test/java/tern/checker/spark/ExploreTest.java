@@ -1,9 +1,11 @@
 package tern.checker.spark;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,11 +14,15 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.spark.TaskContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -133,9 +139,10 @@ final class ExploreTest {
     }
   }
 
-  /// Counts to 5, and fails one task while [#FAILS] is set.
+  /// Counts to 5, and fails one task while [#FAILS] is set. One task runs any [#MEANWHILE].
   public record Counts() implements StateMachine<Integer, String> {
     static final AtomicBoolean FAILS = new AtomicBoolean();
+    static final Queue<Runnable> MEANWHILE = new ConcurrentLinkedQueue<>();
 
     @Override
     public Integer initial() {
@@ -146,6 +153,9 @@ final class ExploreTest {
     public List<Step<Integer, String>> steps(Integer count) {
       if (count == 3 && TaskContext.get() != null && FAILS.getAndSet(false)) {
         throw new NoClassDefFoundError("org/example/Missing");
+      }
+      if (count == 3 && TaskContext.get() != null) {
+        Optional.ofNullable(MEANWHILE.poll()).ifPresent(Runnable::run);
       }
       return count < 5 ? List.of(new Step<>("Count", count + 1)) : List.of();
     }
@@ -253,6 +263,40 @@ final class ExploreTest {
   }
 
   @Test
+  void refusesASecondDriverWhileTheFirstGoesOn() {
+    var command = HERE + "Counts --work-dir " + temporary;
+    var second = new CompletableFuture<Cli>();
+    Counts.MEANWHILE.add(() -> second.completeAsync(() -> onSpark(command)).join());
+    var first = onSpark(command);
+    assertRefused(second.resultNow(), "is in use by another search");
+    assertTrue(first.out().startsWith("6 states, 5 steps, depth 6"), first.out() + first.err());
+    assertEquals(List.of(), locks());
+  }
+
+  @Test
+  void aDriverThatWasTakenForLostFinishesNoLevel() {
+    Counts.MEANWHILE.add(() -> locks().forEach(it -> assertTrue(it.delete())));
+    assertRefused(onSpark(HERE + "Counts --work-dir " + temporary), "is in use by another search");
+    assertFalse(Files.exists(temporary.resolve("level-5.done")));
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void continuesAlthoughALostDriverHasLeftItsLock() throws IOException {
+    var command = HERE + "Counts --work-dir " + temporary;
+    assertRefused(onSpark(command + " --max-states 2"), "incomplete");
+    Files.createFile(temporary.resolve("driver-lost"));
+    var run = onSpark(command);
+    assertTrue(run.out().startsWith("6 states, 5 steps, depth 6"), run.out() + run.err());
+    assertEquals(List.of(), locks());
+  }
+
+  private List<File> locks() {
+    return List.of(
+        requireNonNull(temporary.toFile().listFiles((_, name) -> name.startsWith("driver-"))));
+  }
+
+  @Test
   void refusesTheDirectoryOfAnotherSearch() throws IOException {
     var directory = " --max-states 1 --work-dir " + temporary;
     assertTrue(onSpark("cancel" + directory).err().contains("stopped by --max-states"));
@@ -292,7 +336,7 @@ final class ExploreTest {
     var hadoop = SparkConnection.of("local[2]").context().hadoopConfiguration();
     hadoop.set("fs.small.impl", SmallDisk.class.getName());
     var command = HERE + "Bags --json --work-dir small://" + temporary;
-    for (int files : new int[] {0, 1, 1, 4, 3}) {
+    for (int files : new int[] {0, 1, 2, 5, 4}) {
       SmallDisk.ROOM.set(files);
       assertRefused(onSpark(command), temporary + ": No space left on device");
     }
