@@ -11,6 +11,8 @@ import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateFun;
 import tlc2.tool.ToolGlobals;
+import tlc2.tool.coverage.CostModel;
+import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.IValue;
 import tlc2.value.impl.FcnLambdaValue;
@@ -39,6 +41,35 @@ public final class EvaluationRepairs {
     if (isWithin(fixed, (LevelNode) argument.expr, argument.con)) {
       argument.setValue(value);
     }
+  }
+
+  /// Evaluates the `v` of `<<A>>_v` in either state of a step. Without a next state, TLC ignores
+  /// the cached arguments, which belong to the first state.
+  public static IValue subscript(
+      Tool tool, SemanticNode formula, Context bound, TLCState state, CostModel costs) {
+    return tool.eval(formula, bound, state, null, EvalControl.Clear, costs);
+  }
+
+  /// Does for `ENABLED UNCHANGED v` what [#subscript] does.
+  public static Value unchanged(
+      Tool tool,
+      SemanticNode formula,
+      Context bound,
+      TLCState state,
+      TLCState next,
+      int control,
+      CostModel costs) {
+    return tool.eval(
+        formula, bound, state, EvalControl.isPrimed(control) ? null : next, control, costs);
+  }
+
+  /// `a * b` has the level of its operands. TLC's own `Naturals` defines it as a constant, so TLC
+  /// would cache its value.
+  public static int weight(int weight, OpDefNode operator) {
+    var source = operator.getSource();
+    boolean isProduct =
+        source.getName().toString().equals("*") && source.getLocation().source().equals("Naturals");
+    return isProduct ? 1 : weight;
   }
 
   /// Whether a formula has at most a level, given the arguments for its parameters.

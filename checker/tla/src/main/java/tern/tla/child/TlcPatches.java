@@ -23,6 +23,8 @@ final class TlcPatches {
   private static final String MODULE = "tlc2/module/";
   private static final String LIVENESS = "tlc2/tool/liveness/";
   private static final String TOOL = "tlc2/tool/impl/Tool";
+  private static final String EVAL_IN_ONE_STATE =
+      "eval(Ltla2sany/semantic/SemanticNode;Ltlc2/util/Context;Ltlc2/tool/TLCState;Ltlc2/tool/coverage/";
   private static final String LAZY_FUNCTION = VALUE + "FcnLambdaValue";
 
   /// For each package with a patch, a class that has none, and in whose name others can be defined.
@@ -31,11 +33,14 @@ final class TlcPatches {
           VALUE + "Applicable",
           MODULE + "BuiltInModuleHelper",
           "tlc2/tool/impl/SymbolNodeValueLookupProvider",
+          "tla2sany/semantic/ASTConstants",
           LIVENESS + "ILiveCheck");
 
   /// A class stands before those whose verification loads it.
   private static final List<Patch> PATCHES =
       List.of(
+          result("tla2sany/semantic/OpDefNode.getWeight", "EvaluationRepairs.weight", 0),
+          result(VALUE + "ModelValue.make", "WorkerRepairs.storable"),
           result(VALUE + "FcnRcdValue.deepCopy", "FunctionRepairs.withOwnDomain"),
           result(VALUE + "SetOfTuplesValue.isFinite", "SetRepairs.isFinite", 0),
           result(VALUE + "SetOfRcdsValue.isFinite", "SetRepairs.isFinite", 0),
@@ -51,6 +56,8 @@ final class TlcPatches {
           result(MODULE + "Naturals.Divide", "NumberRepairs.quotient", 0, 1),
           result(MODULE + "Integers.Divide", "NumberRepairs.quotient", 0, 1),
           result(MODULE + "Sequences.isFinite", "SetRepairs.isFinite", 0),
+          result(MODULE + "Sequences.Head", "StringRepairs.head", 0),
+          result(MODULE + "Sequences.Append", "StringRepairs.append", 0),
           result(MODULE + "Bags.BagIn", "SetRepairs.isInDomain", 0, 1),
           operator(MODULE + "Bags.BagCardinality", IADD, "NumberRepairs.sum"),
           operator(MODULE + "Bags.BagCup", IADD, "NumberRepairs.sum"),
@@ -65,6 +72,13 @@ final class TlcPatches {
               "tlc2/tool/impl/SpecProcessor.processConstantDefns",
               "initialize(",
               "ConstantRepairs.initialize"),
+          call(LIVENESS + "LiveWorker.printTrace", "submit(", "WorkerRepairs.runNow"),
+          call("tlc2/tool/impl/ContextEnumerator.nextElement", "cons(", "WorkerRepairs.bind"),
+          call(TOOL + ".getActionsAppl", "cons(", "WorkerRepairs.bind"),
+          call(TOOL + ".getNextStates0", "eval(", "EvaluationRepairs.subscript"),
+          call(
+              TOOL + ".getNextStatesAllAssigned", EVAL_IN_ONE_STATE, "EvaluationRepairs.subscript"),
+          call(TOOL + ".enabledUnchangedImpl", "eval(", "EvaluationRepairs.unchanged"),
           call(TOOL + ".evalApplImpl", "setValue(", "EvaluationRepairs.cacheIfFixed", 5),
           call(TOOL + ".evalApplImpl", "elements()", "SetRepairs.candidates", 1),
           call(TOOL + ".evalApplImpl", "cons(", "EvaluationRepairs.bind", 4),

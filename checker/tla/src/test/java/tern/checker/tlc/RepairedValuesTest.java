@@ -52,6 +52,10 @@ final class RepairedValuesTest {
     SEQUENCES_OF_NOTHING("TRUE", "IsFiniteSet(Seq({x} \\ {1}))"),
     LAST_INTERVAL("TRUE", "(Largest - x)..Largest \\subseteq {Largest - 1, Largest}"),
     LONG_LAST_INTERVAL("Overflow", "\\A n \\in (Largest - 70000)..Largest : n > x"),
+    HEAD_OF_A_STRING("use SubSeq", "Head(ToString(x)) = \"1\""),
+    APPEND_TO_A_STRING("use SubSeq", "Len(Append(ToString(x), \"ab\")) = 2"),
+    CACHED_ARGUMENT_OF_UNCHANGED(
+        "TRUE", "LET Can(v) == v > 0 /\\ ENABLED (x' = 2 /\\ UNCHANGED (v + 0)) IN ~Can(x)"),
     NO_COPIES("TRUE", "BagIn(x, [e \\in {x} |-> 0])"),
     SIZE_OF_A_BAG("Overflow", "BagCardinality([e \\in {x, 2} |-> Largest]) > 0"),
     SUM_OF_BAGS("Overflow", "((x :> Largest) (+) (x :> 1))[x] > 0"),

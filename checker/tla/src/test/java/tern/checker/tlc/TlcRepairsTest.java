@@ -1,6 +1,7 @@
 package tern.checker.tlc;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,6 +48,24 @@ final class TlcRepairsTest {
         Lower(old, new) == Move(new, new - old)
         Spec == x = 1 /\\ [][Lower(x, x')]_x
         Claim == x < 3
+        """),
+    CACHED_PRODUCT(
+        Verdict.InvariantViolated.class,
+        INVARIANT,
+        """
+        Move(new, twice) == new \\in 0..3 /\\ twice > 0
+        Spec == x = 0 /\\ [][x >= 0 /\\ Move(x', 2 * x')]_x
+        Claim == x < 3
+        """),
+    CACHED_SUBSCRIPT(
+        Verdict.InvariantViolated.class,
+        INVARIANT,
+        """
+        VARIABLE y
+        Early(v) == v = 0 /\\ <<x' = 1>>_v /\\ UNCHANGED y
+        Late(v) == v = 1 /\\ UNCHANGED y /\\ <<x' = 2>>_v
+        Spec == x = 0 /\\ y = 0 /\\ [][Early(x) \\/ Late(x)]_<<x, y>>
+        Claim == x < 2
         """),
     LAZY_SEQUENCE(
         Verdict.InvariantViolated.class,
@@ -229,6 +249,37 @@ final class TlcRepairsTest {
     assertInstanceOf(
         Verdict.InvariantViolated.class, TlcRun.run(Specs.TLC, spec, options).verdict());
     assertInstanceOf(Verdict.Holds.class, TlcRun.run(unrepaired, spec, options).verdict());
+  }
+
+  /// The sets are so large that another worker would read one while it is being sorted.
+  @Test
+  @Tag("exhaustive")
+  void workersShareOnlySortedSets() throws IOException {
+    var definitions =
+        """
+        INSTANCE FiniteSets
+        Down(n) == {n - i : i \\in 1..n}
+        Whole(s, n) == x' = x /\\ Assert(Cardinality(s) = n /\\ 0..(n - 1) \\subseteq s, "lost")
+        Next == \\/ \\E s \\in {Down(12000)} : x >= 0 /\\ Whole(s, 12000)
+                \\/ Whole(Down(12001), 12001)
+        Spec == x \\in 0..9 /\\ [][Next]_x
+        """;
+    var spec = Specs.own(directory, definitions, "");
+    assertEquals(new Verdict.Holds(), TlcRun.run(Specs.TLC, spec, TlcOptions.workers(4)).verdict());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void moreModelValuesThanTlcCanStoreAreRefused() throws IOException {
+    var names = IntStream.rangeClosed(0, 1 << 15).mapToObj(i -> "m" + i).collect(joining(", "));
+    var spec =
+        Specs.own(
+            directory,
+            "CONSTANT All\nSpec == x = 0 /\\ [][UNCHANGED x]_x",
+            "CONSTANT All = {" + names + "}");
+    var verdict = TlcRun.run(Specs.TLC, spec, TlcOptions.workers(1)).verdict();
+    var message = assertInstanceOf(Verdict.Failed.class, verdict).fault().message();
+    assertTrue(message.contains("more than 32,768 model values"), message);
   }
 
   @Test
