@@ -167,7 +167,7 @@ final class TlcRepairsTest {
         PROPERTY,
         """
         Spec == x = 0 /\\ [][UNCHANGED x]_x
-        Claim == <>[[n \\in Nat |-> TRUE] EXCEPT ![1] = FALSE][1] \\/ <>(x = 1)
+        Claim == [[n \\in Nat |-> TRUE] EXCEPT ![1] = FALSE][1] \\/ <>(x = 1)
         """),
     NEGATED_PREMISE(
         Verdict.Holds.class,
