@@ -3,6 +3,7 @@ package tern.harness;
 import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -88,9 +89,23 @@ public final class Result<S, E> {
 
   /// Returns the names of the properties that are neither violated nor known to hold, because the
   /// search stopped early, a node failed, a step or the property itself threw, a reduction left out
-  /// liveness or deadlock, or no fair behaviour stays within the bound.
+  /// liveness or deadlock, or no fair behaviour stays within the bound. A doubt about the search as
+  /// a whole leaves every property undecided that is not violated.
   public List<String> undecided() {
-    return decisions.undecided();
+    if (!isInDoubt()) {
+      return decisions.undecided();
+    }
+    var violated = violations().stream().map(Violation::property).toList();
+    var others =
+        decisions.checked().stream().map(Property::name).filter(it -> !violated.contains(it));
+    return Stream.concat(decisions.undecided().stream(), others).distinct().toList();
+  }
+
+  /// Whether a doubt concerns more than the properties that are undecided without it.
+  @Internal
+  public boolean isInDoubt() {
+    return remarks().doubts().stream()
+        .anyMatch(it -> Collections.disjoint(it.names(), decisions.undecided()));
   }
 
   /// Returns the assumption under which the liveness properties were checked; empty if none was.
@@ -118,9 +133,9 @@ public final class Result<S, E> {
       return remarks();
     } else if (!graph.complete()) {
       open.addFirst(Warning.unfinished("the search is incomplete"));
-    } else if (!undecided().isEmpty()) {
+    } else if (!decisions.undecided().isEmpty()) {
       var explained = open.stream().flatMap(it -> it.names().stream()).toList();
-      undecided().stream()
+      decisions.undecided().stream()
           .filter(it -> !explained.contains(it))
           .forEach(it -> open.add(Warning.doubtAbout(List.of(it), "there is no result for " + it)));
     } else if (properties() == 0) {

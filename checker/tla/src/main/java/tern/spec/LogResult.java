@@ -13,6 +13,7 @@ import tern.engine.text.Warning;
 import tern.engine.warn.Judgement;
 import tern.harness.Copy;
 import tern.tla.UserError;
+import tern.tla.load.LeftOutParts;
 import tern.tla.load.SpecEvaluator;
 import tern.tla.log.LogOptions;
 import tern.tla.log.LogOptions.Matching;
@@ -96,7 +97,10 @@ public final class LogResult {
       var warnings =
           searched.verdict() == Verdict.REJECTED
               ? spec.remarks().warnings()
-              : spec.remarks().warningsOfSample();
+              : Stream.concat(
+                      spec.remarks().warningsOfSample().stream(),
+                      new LeftOutParts(spec).safetyDoubts().stream())
+                  .toList();
       var doubt = warnings.stream().filter(Warning::isDoubt).map(Warning::text).findFirst();
       if (searched.verdict() == Verdict.REJECTED
           && options.matching() == Matching.WHOLE

@@ -162,6 +162,18 @@ final class DriverVerdictTest {
   }
 
   @Test
+  @Tag("exhaustive")
+  void aSpecWithASafetyPropertyThatATestCannotDecideIsRefused() throws IOException {
+    var stays = spec(TALLY + "Stays == [](n = 1 => [](n = 1))\n", "PROPERTY Stays");
+    assertFails("Stays has a safety condition", () -> stays.cover(Tally::new, 1));
+    var spot =
+        spec(
+            "T == INSTANCE TLC\n" + TALLY + "Spot == n # T!RandomElement(8..9)\n",
+            "INVARIANT Spot");
+    assertFails("this formula may have another value", () -> spot.cover(Tally::new, 1));
+  }
+
+  @Test
   void aPlainPickIsAValue() throws IOException {
     var trace =
         trace(

@@ -165,6 +165,11 @@ public record CephBinding(
   }
 
   @Override
+  public List<Warning> warnings() {
+    return own.doubts();
+  }
+
+  @Override
   public boolean evaluatesLiveness() {
     return false;
   }

@@ -23,6 +23,7 @@ import tern.checker.ceph.fuzz.FuzzCoverage;
 import tern.checker.ceph.fuzz.Target;
 import tern.checker.ceph.model.Manifest;
 import tern.checker.ceph.model.ModelPath;
+import tern.checker.ceph.own.InvariantEvaluator;
 import tern.checker.ceph.reduce.KernelViolation;
 import tern.checker.ceph.verdict.Established;
 import tern.checker.explore.Member;
@@ -59,6 +60,9 @@ final class CephFuzzTarget implements FuzzTarget {
   /// or the network is faulty.
   private final @Nullable FuzzCoverage coverageOfModel;
 
+  /// The names of the safety properties that the model's file gives as a `PROPERTY`.
+  private final List<String> safetyProperties;
+
   private final Target target;
   private final Fuzz<Object, Object> fuzz;
 
@@ -89,6 +93,11 @@ final class CephFuzzTarget implements FuzzTarget {
     // A walk would record an error in the model's module as a violation.
     ceph.own()
         .requireEvaluable(new ValuePath(new KernelMachine(ceph.model()).initial(), List.of()));
+    var declared = ceph.file().properties();
+    this.safetyProperties =
+        situation.isEmpty() && !declared.temporalNames().stream().allMatch(skips::covers)
+            ? InvariantEvaluator.safetyProperties(declared, ceph.config())
+            : List.of();
     var census = coverageOfModel == null ? null : coverageOfModel.census();
     this.target =
         faults.isEmpty()
@@ -115,7 +124,7 @@ final class CephFuzzTarget implements FuzzTarget {
     var declared = ceph.file().properties();
     var asked = new ArrayList<>(declared.invariantNames());
     asked.removeAll(ceph.own().names());
-    asked.addAll(declared.temporalNames(/* ofLiveness= */ false));
+    asked.addAll(safetyProperties);
     var unchecked = ceph.established().doubtsAbout(situation.isEmpty() ? asked : List.of());
     return Stream.concat(unchecked.stream(), ceph.own().doubts().stream()).toList();
   }

@@ -16,7 +16,7 @@ public record CephLiveness(CephBinding binding, LivenessReport report, Skips ski
     implements CommandResult {
   @Override
   public Judgement judgement() {
-    var asked = binding.file().properties().temporalNames(/* ofLiveness= */ true);
+    var asked = binding.file().properties().temporalNames();
     return new Judgement(!report.holds(), binding.established().doubtsAbout(asked), skips);
   }
 

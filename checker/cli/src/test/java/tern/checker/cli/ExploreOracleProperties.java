@@ -71,7 +71,12 @@ class ExploreOracleProperties {
       var tern = MainTest.tern("explore", files.module().toString());
       var context = "TLC: %s\n%s\n%s".formatted(verdict, tern, files);
       assertTrue(verdict == 0 || verdict == DEADLOCK || VIOLATED.contains(verdict), context);
-      assertEquals(verdict == 0 ? 0 : 1, tern.status(), context);
+      if (verdict == 0 && tern.out().matches("(?s).*(may hold merely|cannot fail).*")) {
+        files.configure("SPECIFICATION Spec PROPERTY Impossible " + bound);
+        assertEquals(tlc(files.module(), "-deadlock") == 0 ? 2 : 0, tern.status(), context);
+      } else {
+        assertEquals(verdict == 0 ? 0 : 1, tern.status(), context);
+      }
       if (status == 0 || warns) {
         // TLC itself warns of liveness under a constraint, which may also leave no step.
         var warnings =
@@ -96,6 +101,7 @@ class ExploreOracleProperties {
     Allowed == at' \\in %s
     First == %s
     Second == %s
+    Impossible == <>(at \\in {})
     """
         .formatted(
             fairness,

@@ -32,7 +32,7 @@ final class OwnInvariantTest {
   private static final String MODULE =
       """
       ---- MODULE Guarantees ----
-      EXTENDS Liveness
+      EXTENDS Liveness, TLC
       PairedInv == DOMAIN mds[1].imports \\subseteq DOMAIN mds[0].exports
       Limit == 1
       OneExportInv == \\A r \\in Ranks : Cardinality(DOMAIN mds[r].exports) <= Limit
@@ -42,6 +42,8 @@ final class OwnInvariantTest {
       TypoInv == \\A d \\in DOMAIN mds[0].exports : mds[0].exports[d].state = "WARN" => d = "/"
       FirstInv == mds[0].lastTid = 0 => DOMAIN mds[1].imports = {}
       FieldInv == [mds[0] EXCEPT !.lastTd = 0].lastTid = mds[0].lastTid
+      QuietProp == [][DOMAIN mds'[0].exports = {}]_vars
+      SpotInv == mds[0].lastTid # RandomElement(7..9)
       ====
       """;
 
@@ -110,6 +112,26 @@ final class OwnInvariantTest {
         "✗ StoppedReplicasInv is violated.\n",
         "✗ The assertion HandleExportCancelUnknown fails.\n",
         "'NoAckInv fails'");
+  }
+
+  @ParameterizedTest
+  @Tag("exhaustive")
+  @CsvSource({
+    "SPECIFICATION FairSpec PROPERTY QuietProp, fuzz --events 100, 2, --skip QuietProp",
+    "PROPERTY EndsProp, fuzz --events 100, 0, Not checked: EndsProp",
+    "PROPERTY EndsProp, liveness, 2, --skip EndsProp",
+    "INVARIANT SpotInv, explore --json, 2, '\"SpotInv\":\"sampled\"'",
+    "INVARIANT SpotInv, check, 2, only some results of RandomElement"
+  })
+  void anUndecidedPropertyPreventsAPass(String entries, String command, int status, String text)
+      throws IOException {
+    Files.writeString(
+        directory.resolve("Guarantees.cfg"),
+        (entries.startsWith("SPEC") ? "" : "SPECIFICATION Spec ")
+            + entries
+            + " CONSTANTS Shape = \"one\" MaxExports = 1");
+    var outcome = tern(status, command + " " + MODEL);
+    assertContains(outcome.out() + outcome.err(), text);
   }
 
   @Test

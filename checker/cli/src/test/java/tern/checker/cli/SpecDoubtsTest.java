@@ -41,7 +41,7 @@ final class SpecDoubtsTest {
       Flip == n' = 1 - Twice(n) /\\ k' = CHOOSE i \\in {k} : TRUE
       Slip == n' = n + 2 /\\ UNCHANGED <<n, k>>
       Spec == n = 0 /\\ k = 0 /\\ [][Flip \\/ Slip]_<<n, k>> /\\ WF_n(Flip)
-      Bound == n < RandomElement({2})
+      Bound == n < 2
       Returns == []<>(n = 0)
       CONSTANT Range
       ====
@@ -58,7 +58,6 @@ final class SpecDoubtsTest {
 
   private static final List<Row> ROWS =
       List.of(
-          new Row(Kind.RANDOM_VALUE, "Doubtful", "Doubtful.tla:9: TLC"),
           new Row(Kind.FIXED_CHOICE, "Doubtful", "Doubtful.tla:6: CHOOSE always takes the same"),
           new Row(Kind.DROPPED_OVERRIDE, "Doubtful", "the library's Java override of Twice"),
           new Row(Kind.CONSTRAINED_LIVENESS, "Doubtful", "Returns may hold merely because"),

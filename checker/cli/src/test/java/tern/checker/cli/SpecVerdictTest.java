@@ -33,6 +33,13 @@ final class SpecVerdictTest {
       Jumps == <><<n' = n + 2>>_n
       Settles == n = 5 ~> n = 6
       Never == FALSE
+      NotTwo == n < 2
+      Stays == [](n = 1 => [](n = 1))
+      Guarded == 3 > 2 => [](n < 2)
+      NotAlways == ~[](n # 5)
+      Moves == <>(n = 1)
+      Spot == n # RandomElement(7..9)
+      Rests == n = 0 /\\ [][n < 1 /\\ Tick]_n /\\ WF_n(n < 1 /\\ Tick)
       """;
 
   /// A PlusCal algorithm that adds some number, with a translation that adds 1.
@@ -108,6 +115,15 @@ final class SpecVerdictTest {
           Dice INVARIANT Zero                       | explore SPEC                   | 1 | ✗ Zero
           Dice                                      | find SPEC n=6                  | 2 | RandomElement
           Dice                                      | validate LOG --spec SPEC       | 2 | RandomElement
+          Spec INVARIANT Spot                       | explore SPEC                   | 2 | another value
+          Dice INVARIANT Spot                       | fuzz SPEC                      | 2 | another value
+          Dice INVARIANT TypeOK                     | explore SPEC --json            | 2 | "TypeOK","kind":"ALWAYS","holds":false,"decided":false
+          Dice INVARIANT TypeOK Zero                | explore SPEC --json            | 1 | "TypeOK","kind":"ALWAYS","holds":false,"decided":false
+          Spec INVARIANT TypeOK PROPERTY Stays      | fuzz SPEC                      | 2 | --skip Stays
+          Spec PROPERTY Stays                       | validate LOG --spec SPEC       | 2 | Stays has a safety condition
+          Spec PROPERTY Guarded                     | validate LOG --spec SPEC       | 1 | line 2, violates Guarded
+          Spec PROPERTY Reaches5 NotAlways CONSTRAINT NotTwo | explore SPEC          | 2 | not decided: Reaches5, NotAlways
+          Rests PROPERTY Moves CONSTRAINT NotTwo    | explore SPEC --skip NoDeadlock | 0 | Moves holds
           """)
   void whatTheConfigurationAsksForIsChecked(String config, String command, int status, String text)
       throws IOException {

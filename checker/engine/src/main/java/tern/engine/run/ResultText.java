@@ -3,7 +3,6 @@ package tern.engine.run;
 import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import tern.engine.declare.PropertyLists;
@@ -134,23 +133,18 @@ public record ResultText<S, E>(Result<S, E> result) {
     } else if (result.properties() == 0) {
       clauses.add(
           result.decisions().unchecked().isEmpty() ? noProperty() : "no property was checked");
-    } else if (isInDoubt()) {
+    } else if (result.isInDoubt()) {
       clauses.add("no violation found");
     } else {
       holding.ifPresent(it -> clauses.add(it + (result.cuts() == 0 ? "" : " within the bound")));
       clause(result.goals(), "is reachable", "are reachable").ifPresent(clauses::add);
     }
-    var open = result.undecided().stream().filter(it -> !result.failsAssertion(it)).toList();
+    var open =
+        result.decisions().undecided().stream().filter(it -> !result.failsAssertion(it)).toList();
     if (!open.isEmpty()) {
       clauses.add("not decided: " + Plain.of(String.join(", ", open)));
     }
     return String.join("; ", clauses);
-  }
-
-  /// Whether a doubt concerns more than the undecided properties.
-  private boolean isInDoubt() {
-    return result.judgement().doubts().stream()
-        .anyMatch(it -> Collections.disjoint(it.names(), result.undecided()));
   }
 
   /// Says that no property was checked, and how to declare one.

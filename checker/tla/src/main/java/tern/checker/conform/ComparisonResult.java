@@ -112,7 +112,8 @@ public record ComparisonResult(
     return String.join("\n", lines);
   }
 
-  /// Returns the whole result as text, without a final line break.
+  /// Returns the whole result as text, without a final line break. It begins with the reason for
+  /// any failure.
   ///
   /// @param sides the names of the class and the module, joined by "and"
   public String text(String sides) {
@@ -126,7 +127,7 @@ public record ComparisonResult(
       lines.addAll(difference());
       lines.addAll(scope.caveats());
     }
-    lines.addAll(counterexample());
+    lines.addAll(graphs instanceof Outcome.Different ? lines.size() : 0, counterexample());
     return String.join("\n", lines);
   }
 }

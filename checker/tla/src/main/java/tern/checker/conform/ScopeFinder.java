@@ -12,8 +12,6 @@ import tern.checker.tlc.Levels;
 import tern.checker.tlc.SpecOutline;
 import tern.checker.tlc.SpecRemarks;
 import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcResult;
-import tern.checker.tlc.Verdict;
 import tern.harness.Assumes;
 import tern.harness.Fairness;
 import tern.harness.Property;
@@ -46,14 +44,14 @@ record ScopeFinder(
   /// @param sideNotes the notes on the protocol's side of the comparison, and on the library
   /// @param sideWarnings the warnings about the protocol
   /// @param graphs the outcome of comparing the state graphs
-  /// @param run the run of TLC that checked the properties of the configuration
+  /// @param holds whether the properties of the configuration are known to hold
   ComparisonScope scope(
       List<? extends Property<?>> properties,
       List<String> sideNotes,
       List<String> sideWarnings,
       Outcome graphs,
       TlcJar tlc,
-      TlcResult run,
+      boolean holds,
       SpecRemarks remarks) {
     var names = properties.stream().map(Property::name).distinct().toList();
     var compared = new ArrayList<String>();
@@ -86,7 +84,7 @@ record ScopeFinder(
         javaOnly,
         List.copyOf(specOnly),
         temporal,
-        run.verdict() instanceof Verdict.Holds ? checks() : List.of(),
+        holds ? checks() : List.of(),
         notes,
         remarks.texts(Remark.Kind.TLC_WARNING),
         warnings);

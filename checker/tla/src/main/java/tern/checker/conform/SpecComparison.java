@@ -23,6 +23,7 @@ import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.Verdict;
 import tern.engine.Internal;
 import tern.engine.explore.Limits;
+import tern.engine.text.Warning;
 import tern.engine.warn.Judgement;
 import tern.engine.warn.Skips;
 import tern.harness.Check;
@@ -30,6 +31,7 @@ import tern.harness.Promises;
 import tern.harness.Property;
 import tern.tla.config.ConfigFile;
 import tern.tla.load.ConfigFiles;
+import tern.tla.load.ConstrainedLiveness;
 import tern.tla.load.ParseAdvice;
 import tern.tla.load.SpecEvaluator;
 import tern.tla.load.TlcInput;
@@ -144,15 +146,24 @@ public final class SpecComparison<S, E> {
         explorer = explorers.get();
         comparing = runs.run(unchecked, explorer, left.get().time());
       }
-      return result(explorer.finish(comparing.verdict()), checking, runs);
+      var compared = explorer.finish(comparing.verdict());
+      var doubts = new ArrayList<>(config.postconditions());
+      if (unconstrained != null
+          && violation == null
+          && compared.outcome() instanceof Outcome.Equal) {
+        doubts.addAll(ConstrainedLiveness.doubts(unconstrained, _ -> true, left.get().time()));
+      }
+      return result(compared, checking, runs, doubts);
     } catch (TlcException e) {
       throw ParseAdvice.addTo(e, module, config, tlc);
     }
   }
 
   /// Combines the comparison of the graphs with the run of TLC that has checked the spec.
+  ///
+  /// @param further the doubts besides those that the runs have raised
   private ComparisonResult result(
-      ClassExplorer.Result<S, E> compared, TlcResult checking, Runs runs) {
+      ClassExplorer.Result<S, E> compared, TlcResult checking, Runs runs, List<Warning> further) {
     var modules = runs.input().library;
     var graphs = compared.outcome();
     var skipped = skips.names().stream().map(it -> it + " was skipped").toList();
@@ -162,6 +173,10 @@ public final class SpecComparison<S, E> {
             .toList();
     var parsed = new ParsedSpec(module, modules.places());
     runs.remarks().add(ConfigFiles.doubts(config, module, modules.places()));
+    var doubts =
+        new Judgement(/* isViolated= */ false, further, skips)
+            .with(runs.remarks().warnings())
+            .doubts();
     var scope =
         new ScopeFinder(protocol, module, parsed, config, compared.outline())
             .scope(
@@ -170,7 +185,7 @@ public final class SpecComparison<S, E> {
                 compared.warnings(),
                 graphs,
                 runs.tlc(),
-                checking,
+                checking.verdict() instanceof Verdict.Holds && doubts.isEmpty(),
                 runs.remarks());
     var finding = compared.finding();
     return new ComparisonResult(
@@ -181,9 +196,7 @@ public final class SpecComparison<S, E> {
         violation(checking.verdict()),
         failingPart(checking, runs.tlc()).orElse(null),
         scope,
-        new Judgement(/* isViolated= */ false, config.postconditions(), skips)
-            .with(runs.remarks().warnings())
-            .doubts(),
+        doubts,
         finding == null ? null : finding.approach());
   }
 

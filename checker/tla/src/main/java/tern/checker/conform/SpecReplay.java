@@ -9,6 +9,7 @@ import tern.checker.tlc.TlcJar;
 import tern.engine.explore.Limits;
 import tern.engine.text.Warning;
 import tern.engine.warn.Judgement;
+import tern.tla.load.LeftOutParts;
 import tern.tla.load.SpecEvaluator;
 import tern.tla.wire.PropertyShape;
 
@@ -71,7 +72,11 @@ record SpecReplay<S, E>(SpecComparison<S, E> comparison, TlcJar jar) {
         spec.shapes().stream()
             .filter(PropertyShape::hasLiveness)
             .map(it -> Warning.note("a replay cannot check the liveness of " + it.name()));
-    return Stream.concat(spec.config().postconditions().stream(), liveness).toList();
+    var doubts =
+        Stream.concat(
+            spec.config().postconditions().stream(),
+            new LeftOutParts(spec).safetyDoubts().stream());
+    return Stream.concat(doubts, liveness).toList();
   }
 
   /// Throws for a doubt that is not skipped, and otherwise prints the warnings.

@@ -62,19 +62,19 @@ public final class SpecRemarks {
     return all().stream().map(SpecRemarks::warning).map(Warning::lasting).toList();
   }
 
-  /// Returns the remarks as the doubts and notes of a claim about the behaviours that were seen.
+  /// Returns the remarks as the doubts and notes of a claim about the behaviours that were seen,
+  /// which is true even if TLC has drawn their steps at random.
   public List<Warning> warningsOfSample() {
-    var random = List.of(Doubt.RANDOM.toString());
-    return warnings().stream().map(it -> it.names().equals(random) ? it.asNote() : it).toList();
+    var drawn = texts(Remark.Kind.RANDOM_STEP, Remark.Kind.RANDOM_START);
+    return warnings().stream().map(it -> drawn.contains(it.text()) ? it.asNote() : it).toList();
   }
 
   private static Warning warning(Remark remark) {
     return switch (remark.kind()) {
-      case RANDOM_STEP, RANDOM_START -> Warning.doubt(Doubt.RANDOM, remark.text());
+      case RANDOM_STEP, RANDOM_START, RANDOM_VALUE -> Warning.doubt(Doubt.RANDOM, remark.text());
       case PLACEHOLDER -> Warning.doubt(Doubt.OVERRIDE, remark.text());
       case ASSUMPTION -> Warning.doubt(Doubt.ASSUMPTION, remark.text());
-      case RANDOM_VALUE,
-          FIXED_CHOICE,
+      case FIXED_CHOICE,
           DROPPED_OVERRIDE,
           CONSTRAINED_LIVENESS,
           STATE_PROPERTY,

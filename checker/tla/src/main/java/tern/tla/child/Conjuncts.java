@@ -2,6 +2,9 @@ package tern.tla.child;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.tla.wire.Fault;
 import tla2sany.semantic.LabelNode;
@@ -19,39 +22,56 @@ import tlc2.tool.Specs;
 import tlc2.tool.TLCState;
 import tlc2.tool.ToolGlobals;
 import tlc2.util.Context;
+import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.LazyValue;
 
-/// Splits a temporal formula into its conjuncts, through definitions, instances and `\A`.
-final class Conjuncts {
-  private final ITool tool;
-  private final List<Conjunct> found = new ArrayList<>();
-
+/// Splits a temporal formula into its conjuncts, through definitions, instances and quantifiers. It
+/// pushes negations inwards, takes `[]` and disjunctions into conjunctions, and decides conditions
+/// on constants.
+record Conjuncts(ITool tool) {
   /// The forms of a conjunct, where `P` is a state predicate.
   enum Form {
     /// `P`, which concerns only the initial states.
     INITIALLY,
+    /// An action, which has a meaning only under `[]` or `<>`.
+    ACTION,
     /// `[]P`.
     ALWAYS,
     /// `[][A]_v`.
     EVERY_STEP,
+    /// Any other formula without `<>`, `~>`, `WF` and `SF`, such as `[](P => []P)`.
+    OTHER_SAFETY,
     /// `P ~> Q`.
     LEADS_TO,
-    OTHER
+    /// Any other formula with one of those operators.
+    OTHER_LIVENESS;
+
+    boolean isLiveness() {
+      return this == LEADS_TO || this == OTHER_LIVENESS;
+    }
+
+    /// Returns the form of `[]F`, if `F` has this form.
+    private Form always() {
+      return switch (this) {
+        case INITIALLY -> ALWAYS;
+        case ACTION -> EVERY_STEP;
+        default -> this;
+      };
+    }
   }
 
   /// A conjunct.
   ///
   /// @param test `P` or `[A]_v`, or the whole conjunct if its form has neither
-  record Conjunct(Form form, SemanticNode test, Context bound) {}
-
-  private Conjuncts(ITool tool) {
-    this.tool = tool;
+  /// @param isNegated whether the conjunct has the negation of `test` in its place
+  record Conjunct(Form form, SemanticNode test, Context bound, boolean isNegated) {
+    private Conjunct as(Form other) {
+      return new Conjunct(other, test, bound, isNegated);
+    }
   }
 
   static List<Conjunct> of(ITool tool, SemanticNode formula, Context bound) {
-    var splitter = new Conjuncts(tool);
-    splitter.add(formula, bound);
-    return splitter.found;
+    return new Conjuncts(tool).split(formula, bound, /* negated= */ false);
   }
 
   /// Throws a [FaultException] if the specification has a conjunct `[]P`, which TLC's search
@@ -70,53 +90,145 @@ final class Conjuncts {
     }
   }
 
-  private void add(SemanticNode formula, Context bound) {
+  private List<Conjunct> split(SemanticNode formula, Context bound, boolean negated) {
+    var whole = new Conjunct(Form.OTHER_SAFETY, formula, bound, negated);
     // TLC wraps a formula of an instance in substitutions that have no level.
-    switch (formula) {
-      case LabelNode label -> add(label.getBody(), bound);
-      case LetInNode let -> add(let.getBody(), bound);
-      case SubstInNode it -> add(it.getBody(), Formulas.substituted(tool, it, bound));
-      case SemanticNode it when isOfState(it, bound) ->
-          found.add(new Conjunct(Form.INITIALLY, it, bound));
-      case OpApplNode call -> addCall(call, bound);
-      default -> found.add(new Conjunct(Form.OTHER, formula, bound));
-    }
-  }
-
-  private void addCall(OpApplNode call, Context bound) {
-    var arguments = call.getArgs();
-    int opcode = SpecTree.opcode(call);
-    var meaning =
-        opcode == SpecTree.NOT_BUILT_IN ? Formulas.lookup(tool, call.getOperator(), bound) : call;
-    if (meaning instanceof OpDefNode operator && !operator.getInRecursive()) {
-      add(operator.getBody(), tool.getOpContext(operator, arguments, bound, /* cachable= */ false));
-    } else if (meaning instanceof LazyValue argument) {
-      add(argument.expr, argument.con);
-    } else if (opcode == ToolGlobals.OPCODE_cl || opcode == ToolGlobals.OPCODE_land) {
-      Stream.of(arguments).forEach(it -> add(it, bound));
-    } else if (opcode == ToolGlobals.OPCODE_bf && hasFiniteConstantSets(call, bound)) {
-      var all = tool.contexts(call, bound, TLCState.Empty, TLCState.Empty, EvalControl.Clear);
-      for (Context next = all.nextElement(); next != null; next = all.nextElement()) {
-        add(arguments[0], next);
-      }
-    } else {
-      var form = formOf(call, bound);
-      found.add(new Conjunct(form, form == Form.OTHER ? call : arguments[0], bound));
-    }
-  }
-
-  private static Form formOf(OpApplNode call, Context bound) {
-    return switch (SpecTree.opcode(call)) {
-      case ToolGlobals.OPCODE_box ->
-          switch (level(call.getArgs()[0], bound)) {
-            case LevelConstants.TemporalLevel -> Form.OTHER;
-            case LevelConstants.ActionLevel -> Form.EVERY_STEP;
-            default -> Form.ALWAYS;
-          };
-      case ToolGlobals.OPCODE_leadto ->
-          isOfState(call.getArgs()[0], bound) ? Form.LEADS_TO : Form.OTHER;
-      default -> Form.OTHER;
+    return switch (formula) {
+      case LabelNode label -> split(label.getBody(), bound, negated);
+      case LetInNode let -> split(let.getBody(), bound, negated);
+      case SubstInNode it -> split(it.getBody(), Formulas.substituted(tool, it, bound), negated);
+      case SemanticNode it when isOfState(it, bound) -> List.of(whole.as(Form.INITIALLY));
+      case SemanticNode it when level(it, bound) == LevelConstants.ActionLevel ->
+          List.of(whole.as(Form.ACTION));
+      case OpApplNode call -> splitCall(call, whole);
+      default -> unknown(whole);
     };
+  }
+
+  private List<Conjunct> splitCall(OpApplNode call, Conjunct whole) {
+    var arguments = call.getArgs();
+    var bound = whole.bound;
+    boolean negated = whole.isNegated;
+    IntFunction<List<Conjunct>> same = i -> split(arguments[i], bound, negated);
+    IntFunction<List<Conjunct>> opposite = i -> split(arguments[i], bound, !negated);
+    var operands = IntStream.range(0, arguments.length).mapToObj(same);
+    var liveness = List.of(whole.as(Form.OTHER_LIVENESS));
+    int opcode = SpecTree.opcode(call);
+    return switch (opcode) {
+      case SpecTree.NOT_BUILT_IN -> splitOperator(call, whole);
+      case ToolGlobals.OPCODE_lnot -> opposite.apply(0);
+      case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> join(!negated, operands, whole);
+      case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> join(negated, operands, whole);
+      case ToolGlobals.OPCODE_implies ->
+          join(negated, Stream.of(opposite.apply(0), same.apply(1)), whole);
+      case ToolGlobals.OPCODE_equiv ->
+          choice(arguments[0], same.apply(1), opposite.apply(1), whole);
+      case ToolGlobals.OPCODE_ite -> choice(arguments[0], same.apply(1), same.apply(2), whole);
+      case ToolGlobals.OPCODE_case -> splitArms(List.of(arguments), whole);
+      case ToolGlobals.OPCODE_bf, ToolGlobals.OPCODE_be ->
+          hasFiniteConstantSets(call, bound)
+              ? join(negated != (opcode == ToolGlobals.OPCODE_bf), members(call, whole), whole)
+              : kindsOf(same.apply(0), whole);
+      case ToolGlobals.OPCODE_uf, ToolGlobals.OPCODE_ue -> kindsOf(same.apply(0), whole);
+      case ToolGlobals.OPCODE_box -> negated ? liveness : always(same.apply(0));
+      case ToolGlobals.OPCODE_diamond -> negated ? always(same.apply(0)) : liveness;
+      case ToolGlobals.OPCODE_leadto ->
+          !negated && isOfState(arguments[0], bound)
+              ? List.of(new Conjunct(Form.LEADS_TO, arguments[0], bound, /* isNegated= */ false))
+              : liveness;
+      case ToolGlobals.OPCODE_wf, ToolGlobals.OPCODE_sf -> liveness;
+      default -> unknown(whole);
+    };
+  }
+
+  private List<Conjunct> splitOperator(OpApplNode call, Conjunct whole) {
+    return switch (Formulas.lookup(tool, call.getOperator(), whole.bound)) {
+      case OpDefNode operator when !operator.getInRecursive() -> {
+        var inside =
+            tool.getOpContext(operator, call.getArgs(), whole.bound, /* cachable= */ false);
+        yield split(operator.getBody(), inside, whole.isNegated);
+      }
+      case LazyValue argument -> split(argument.expr, argument.con, whole.isNegated);
+      default -> unknown(whole);
+    };
+  }
+
+  /// Splits a `CASE`, of whose arms TLC takes the first that applies.
+  private List<Conjunct> splitArms(List<? extends SemanticNode> arms, Conjunct whole) {
+    var pair = ((OpApplNode) arms.getFirst()).getArgs();
+    var first = split(pair[1], whole.bound, whole.isNegated);
+    return arms.size() == 1
+        ? first
+        : choice(pair[0], first, splitArms(arms.subList(1, arms.size()), whole), whole);
+  }
+
+  /// Returns the conjuncts of a quantifier's body for each element of its sets.
+  private Stream<List<Conjunct>> members(OpApplNode quantifier, Conjunct whole) {
+    var all =
+        tool.contexts(quantifier, whole.bound, TLCState.Empty, TLCState.Empty, EvalControl.Clear);
+    return Stream.iterate(all.nextElement(), Objects::nonNull, _ -> all.nextElement())
+        .map(it -> split(quantifier.getArgs()[0], it, whole.isNegated));
+  }
+
+  private List<Conjunct> choice(
+      SemanticNode condition, List<Conjunct> then, List<Conjunct> otherwise, Conjunct whole) {
+    var isFalse = split(condition, whole.bound, /* negated= */ true);
+    var isTrue = split(condition, whole.bound, /* negated= */ false);
+    return Stream.of(List.of(isFalse, then), List.of(isTrue, otherwise))
+        .flatMap(it -> either(it, whole).stream())
+        .toList();
+  }
+
+  private List<Conjunct> join(boolean isConjunction, Stream<List<Conjunct>> parts, Conjunct whole) {
+    return isConjunction ? parts.flatMap(List::stream).toList() : either(parts.toList(), whole);
+  }
+
+  /// Returns the conjuncts of a disjunction, each of which takes one conjunct from every part.
+  private List<Conjunct> either(List<List<Conjunct>> parts, Conjunct whole) {
+    var open =
+        parts.stream()
+            .filter(part -> part.stream().noneMatch(it -> isConstantly(false, it)))
+            .map(part -> part.stream().filter(it -> !isConstantly(true, it)).toList())
+            .toList();
+    if (open.contains(List.of())) {
+      return List.of();
+    } else if (open.size() == 1) {
+      return open.getFirst();
+    }
+    var conjuncts = new ArrayList<Conjunct>();
+    if (open.stream().allMatch(part -> part.stream().anyMatch(it -> !it.form.isLiveness()))) {
+      conjuncts.add(whole.as(Form.OTHER_SAFETY));
+    }
+    if (open.stream().flatMap(List::stream).anyMatch(it -> it.form.isLiveness())) {
+      conjuncts.add(whole.as(Form.OTHER_LIVENESS));
+    }
+    return List.copyOf(conjuncts);
+  }
+
+  private boolean isConstantly(boolean truth, Conjunct conjunct) {
+    try {
+      return level(conjunct.test, conjunct.bound) == LevelConstants.ConstantLevel
+          && tool.eval(conjunct.test, conjunct.bound, TLCState.Empty) instanceof BoolValue value
+          && (value.getVal() != conjunct.isNegated) == truth;
+    } catch (RuntimeException ignored) {
+      return false; // it may use the variable of a quantifier whose elements are not known
+    }
+  }
+
+  private static List<Conjunct> always(List<Conjunct> conjuncts) {
+    return conjuncts.stream().map(it -> it.as(it.form.always())).toList();
+  }
+
+  /// Keeps only the kinds of some conjuncts, which cannot be evaluated by themselves.
+  private static List<Conjunct> kindsOf(List<Conjunct> conjuncts, Conjunct whole) {
+    return conjuncts.stream()
+        .map(it -> whole.as(it.form.isLiveness() ? Form.OTHER_LIVENESS : Form.OTHER_SAFETY))
+        .toList();
+  }
+
+  /// Returns both kinds for a formula that cannot be analysed, such as a recursive one.
+  private static List<Conjunct> unknown(Conjunct whole) {
+    return List.of(whole.as(Form.OTHER_SAFETY), whole.as(Form.OTHER_LIVENESS));
   }
 
   private boolean hasFiniteConstantSets(OpApplNode quantifier, Context bound) {

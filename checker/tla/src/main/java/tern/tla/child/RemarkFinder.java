@@ -22,6 +22,7 @@ import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
 import tlc2.tool.ITool;
 import tlc2.tool.ToolGlobals;
+import tlc2.util.Context;
 
 /// Finds the [Remark]s that a spec raises before any state is evaluated. It looks at the
 /// assumptions, and at the definitions that the run uses.
@@ -38,11 +39,13 @@ final class RemarkFinder {
   private final Optional<ConfigFile> config;
   private final List<OpDefNode> definitions;
   private final SpecTree tree;
+  private final List<String> predicates;
   private final List<Remark> found = new ArrayList<>();
 
   private RemarkFinder(ITool tool, SpecLocation location, List<String> predicates) {
     this.tool = tool;
     this.location = location;
+    this.predicates = predicates;
     var used = UsedDefinitions.of(tool, location);
     this.config = used.config();
     this.definitions = List.of(LoadedSpec.processor(tool).getRootModule().getOpDefs());
@@ -106,14 +109,29 @@ final class RemarkFinder {
         addAtFirst(inSteps.stream(), Kind.RANDOM_STEP, operator, text);
       } else if (!atStart.isEmpty()) {
         addAtFirst(atStart.stream(), Kind.RANDOM_START, operator, text);
-      } else {
-        addAtFirst(
-            tree.usesOfNative(operator),
-            Kind.RANDOM_VALUE,
-            operator,
-            "TLC tries only some results of %s");
       }
+      var checked = checkedFormulas().nodes().collect(Collectors.toSet());
+      addAtFirst(
+          tree.usesOfNative(operator)
+              .filter(
+                  it -> checked.contains(it) || !(inSteps.contains(it) || atStart.contains(it))),
+          Kind.RANDOM_VALUE,
+          operator,
+          "TLC tries only some results of %s, so this formula may have another value: use \\A or \\E");
     }
+  }
+
+  /// Returns the tree of the formulas that a run checks, which may share definitions with the
+  /// steps.
+  private SpecTree checkedFormulas() {
+    var names = new ArrayList<>(predicates);
+    config.ifPresent(it -> names.addAll(it.names(ConfigFile.CHECKS)));
+    return new SpecTree(
+        tool,
+        definitions.stream()
+            .filter(it -> names.contains(it.getName().toString()))
+            .flatMap(it -> tree.meanings(it).stream())
+            .toList());
   }
 
   private SpecTree steps() {
@@ -214,14 +232,9 @@ final class RemarkFinder {
   }
 
   private boolean isLiveness(OpDefNode property) {
-    return new SpecTree(tool, List.of(property.getBody()))
-        .callsOf(
-            ToolGlobals.OPCODE_diamond,
-            ToolGlobals.OPCODE_leadto,
-            ToolGlobals.OPCODE_wf,
-            ToolGlobals.OPCODE_sf)
-        .findAny()
-        .isPresent();
+    return tree.meanings(property).stream()
+        .flatMap(it -> Conjuncts.of(tool, it, Context.Empty).stream())
+        .anyMatch(it -> it.form().isLiveness());
   }
 
   /// Adds a remark at the first of some places, if there is one. `%s` in `text` is the subject.

@@ -42,13 +42,16 @@ final class TemporalProperties {
   /// Writes a [PropertyShape] for each property.
   void writeShapes(ByteWriter out) {
     byName.forEach((name, conjuncts) -> {
-      boolean hasSafety = conjuncts.stream().anyMatch(TemporalProperties::isSafety);
-      boolean hasLiveness = !conjuncts.stream().allMatch(TemporalProperties::isSafety);
-      new PropertyShape(name, hasSafety, hasLiveness, premises(conjuncts).size()).write(out);
+      boolean hasSafety = conjuncts.stream().anyMatch(TemporalProperties::isEvaluated);
+      boolean hasOtherSafety =
+          conjuncts.stream().anyMatch(it -> !isEvaluated(it) && !it.form().isLiveness());
+      boolean hasLiveness = conjuncts.stream().anyMatch(it -> it.form().isLiveness());
+      new PropertyShape(name, hasSafety, hasOtherSafety, hasLiveness, premises(conjuncts).size())
+          .write(out);
     });
   }
 
-  private static boolean isSafety(Conjunct conjunct) {
+  private static boolean isEvaluated(Conjunct conjunct) {
     return AT_START.contains(conjunct.form()) || IN_STEP.contains(conjunct.form());
   }
 
@@ -97,7 +100,7 @@ final class TemporalProperties {
             ? tool.eval(conjunct.test(), conjunct.bound(), from, to, EvalControl.Clear)
             : tool.eval(conjunct.test(), conjunct.bound(), to);
     if (value instanceof BoolValue truth) {
-      return truth.getVal();
+      return truth.getVal() != conjunct.isNegated();
     }
     var place = List.of(TlcErrors.spot(conjunct.test().getLocation()));
     throw new FaultException(

@@ -8,10 +8,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.Levels;
 import tern.checker.tlc.SpecOutline;
+import tern.engine.text.Warning;
 import tern.engine.usercode.OptionalWork;
 import tern.tla.config.ConfigFile;
 import tern.tla.syntax.Declaration;
 import tern.tla.syntax.ParsedSpec;
+import tern.tla.wire.PropertyShape;
 
 /// Lists the parts of a spec and of its configuration that Tern does not check.
 public record LeftOutParts(SpecEvaluator spec) {
@@ -23,6 +25,16 @@ public record LeftOutParts(SpecEvaluator spec) {
     }
     parts.addAll(ofSearch());
     return parts;
+  }
+
+  /// Returns a doubt for each safety property that a check of single states and steps misses.
+  public List<Warning> safetyDoubts() {
+    var reason =
+        " has a safety condition that no single state or step decides; write it as []P or [][A]_v, or check it with tern explore";
+    return spec.shapes().stream()
+        .filter(PropertyShape::hasOtherSafety)
+        .map(it -> Warning.doubtAbout(List.of(it.name()), it.name() + reason))
+        .toList();
   }
 
   /// Returns the parts that even a complete search misses.

@@ -16,8 +16,11 @@ public final class TlcInput implements AutoCloseable {
   private final ApartFromClasses apart;
   public final SpecLibrary library;
 
-  /// The generated root module, in a temporary directory; null until it is needed.
-  private @Nullable Path generated;
+  /// The temporary directory of the generated modules; null until it is needed.
+  private @Nullable Path directory;
+
+  /// The root module with the values of the constants; null until it is needed.
+  private @Nullable Path withValues;
 
   public TlcInput(Path module, List<Path> library, TlcJar tlc) {
     this.apart = ApartFromClasses.of(module);
@@ -27,23 +30,33 @@ public final class TlcInput implements AutoCloseable {
   /// Returns the spec with this configuration. All calls must have the same constants.
   public synchronized TlcSpec spec(ConfigFile config) {
     var modules = new ValueModules(config);
-    if (!modules.areNeeded()) {
-      return new TlcSpec(apart.module(), modules.configText(), library.places());
+    if (withValues == null && modules.areNeeded()) {
+      withValues = modules.write(directory(), apart.module());
     }
-    if (generated == null) {
-      generated = modules.write(Cleanup.temporaryDirectory(), apart.module());
+    var root = Objects.requireNonNullElse(withValues, apart.module());
+    if (config.names(ConfigFile.PROPERTIES).contains(ConstrainedLiveness.IMPOSSIBLE)) {
+      root = ConstrainedLiveness.writeModule(directory(), root);
     }
     var places = new ArrayList<>(library.places());
-    places.addFirst(Objects.requireNonNull(apart.module().toAbsolutePath().getParent()));
-    return new TlcSpec(generated, modules.configText(), places);
+    if (!root.equals(apart.module())) {
+      places.addFirst(Objects.requireNonNull(apart.module().toAbsolutePath().getParent()));
+    }
+    return new TlcSpec(root, modules.configText(), places);
+  }
+
+  private Path directory() {
+    if (directory == null) {
+      directory = Cleanup.temporaryDirectory();
+    }
+    return directory;
   }
 
   @Override
   public synchronized void close() {
     library.close();
     apart.close();
-    if (generated != null) {
-      Cleanup.delete(Objects.requireNonNull(generated.getParent()));
+    if (directory != null) {
+      Cleanup.delete(directory);
     }
   }
 }

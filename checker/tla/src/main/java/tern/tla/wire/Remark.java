@@ -16,7 +16,7 @@ public record Remark(Kind kind, String subject, String text) {
     RANDOM_STEP,
     /// The initial predicate uses such an operator.
     RANDOM_START,
-    /// Only other formulas use such an operator.
+    /// Another formula, such as an invariant, uses such an operator.
     RANDOM_VALUE,
     /// An action uses `CHOOSE` as if it could give any element of a set.
     FIXED_CHOICE,

@@ -107,7 +107,7 @@ final class ActionNamesTest {
     var module = write("Top.tla", "---- MODULE Top ----\nVARIABLE pc\nINSTANCE Door\n====");
     var error = assertThrows(AssertionError.class, () -> SameGraph.require(new Door(), module));
     var message = String.valueOf(error.getMessage());
-    assertTrue(message.startsWith("Door and Top.tla have the same state graph: 2 "), message);
+    assertTrue(message.contains("\nDoor and Top.tla have the same state graph: 2 "), message);
     assertTrue(message.contains("1  enter(1)\n      • pc[1]: \"enter\" → \"leave\"\n"), message);
     assertTrue(message.endsWith("is false where pc[1] = \"leave\""), message);
   }

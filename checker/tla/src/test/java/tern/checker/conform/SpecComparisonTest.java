@@ -209,14 +209,14 @@ final class SpecComparisonTest {
   @Tag("exhaustive")
   void aViolatedTemporalPropertyOfTheSpecFailsThoughTheGraphsAreEqual() throws IOException {
     var message = failure(count(3), spec(UP_TO_THREE + "Moves == <>(x = 1)", "PROPERTY Moves"));
-    assertTrue(message.startsWith("Count and Count.tla have the same state graph: 4 "), message);
+    assertTrue(message.contains("\nCount and Count.tla have the same state graph: 4 "), message);
     assertEquals(
         """
         Moves is violated in the spec.
         In the initial state x = 0:
         Then the spec stays in this state forever.
         """,
-        message.substring(message.indexOf("Moves is")));
+        message.substring(0, message.indexOf("Count and")));
   }
 
   @Test
@@ -232,8 +232,8 @@ final class SpecComparisonTest {
   @Tag("exhaustive")
   void aDeadlockFailsIfTheConfigurationChecksDeadlocks() throws IOException {
     var message = failure(count(3), spec(UP_TO_THREE, "CHECK_DEADLOCK TRUE"));
-    assertTrue(message.contains("The spec has a deadlock"), message);
-    assertTrue(message.endsWith("• x: 2 → 3\n"), message);
+    assertTrue(message.startsWith("The spec has a deadlock"), message);
+    assertTrue(message.contains("• x: 2 → 3\nCount and"), message);
   }
 
   @Test
@@ -349,6 +349,32 @@ final class SpecComparisonTest {
     assertTrue(
         failure.toString().contains("Not decided: Count.tla:5: TLC tries only some"),
         failure::toString);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void livenessIsNotDecidedIfEveryFairBehaviourLeavesTheConstraint() throws IOException {
+    var definitions =
+        ENDLESS.replace("]_x", "]_x /\\ WF_x(Inc)") + "Low == x < 3\nEnds == <>(x = 9)\n";
+    var module = spec(definitions, "CONSTRAINT Low PROPERTY Ends");
+    var failure = assertThrows(AssertionError.class, () -> SameGraph.require(count(9), module));
+    assertTrue(failure.toString().contains("Not decided: Ends cannot fail"), failure::toString);
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aSafetyPropertyBehindAConditionIsViolatedOrNotDecided() throws IOException {
+    var definitions =
+        UP_TO_THREE + "Small == 3 > 2 => [](x < 2)\nStays == [](x = 1 => [](x = 1))\n";
+    var small = SameGraph.of(count(3), spec(definitions, "PROPERTY Small"));
+    var replayed = assertThrows(AssertionError.class, () -> small.replay(100, 1));
+    assertTrue(replayed.toString().contains("Small is violated"), replayed::toString);
+    var required = assertThrows(AssertionError.class, small::require);
+    assertTrue(required.toString().contains("Error: Small is violated"), required::toString);
+    var stays = SameGraph.of(count(3), spec(definitions, "PROPERTY Stays"));
+    var open = assertThrows(AssertionError.class, () -> stays.replay(100, 1));
+    assertTrue(open.toString().contains("Not decided: Stays has a safety"), open::toString);
+    assertEquals(4, stays.skip("Stays").replay(100, 1).states());
   }
 
   @Test

@@ -23,6 +23,13 @@ public record PropertyReport(
     this(name, kind, holds, states, true);
   }
 
+  /// Returns this result of an invariant under a doubt, which leaves only a violation decided.
+  public PropertyReport inDoubt() {
+    return holds
+        ? new PropertyReport(name, kind, /* holds= */ false, states, /* decided= */ false)
+        : this;
+  }
+
   public boolean isReach() {
     return kind.equals(REACH);
   }

@@ -1,5 +1,6 @@
 package tern.checker.binding.userclass;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,6 +26,7 @@ import tern.harness.Property;
 import tern.harness.Result;
 import tern.harness.Violation;
 import tern.tla.UserError;
+import tern.tla.load.ConstrainedLiveness;
 import tern.tla.load.TemporalCheck;
 import tern.tla.load.TemporalCheck.Answer;
 import tern.tla.load.TemporalCheck.Obstacle;
@@ -41,6 +43,8 @@ final class SpecCheck implements RunningCheck<Object, Object> {
   private final List<String> asked;
 
   private final TemporalCheck temporal;
+  private final Duration time;
+  private final long start = System.nanoTime();
   private final Map<String, SpecCounterexample> counterexamples = new HashMap<>();
 
   /// The violations for the next call of [#newViolations].
@@ -50,7 +54,8 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     this.binding = binding;
     this.machine = binding.machine();
     this.asked = machine.spec().properties().stream().filter(it -> !skips.covers(it)).toList();
-    this.temporal = new TemporalCheck(machine.spec(), asked, limits.time());
+    this.time = limits.time();
+    this.temporal = new TemporalCheck(machine.spec(), asked, time);
   }
 
   @Override
@@ -144,11 +149,17 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     var checked = new ArrayList<>(result.decisions().checked());
     var unchecked = new ArrayList<>(result.decisions().unchecked());
     var violations = new ArrayList<>(result.violations());
-    var undecided = new ArrayList<>(result.undecided());
+    var undecided = new ArrayList<>(result.decisions().undecided());
     var further = beside.stream().filter(it -> undecided.remove(it.property())).toList();
     violations.addAll(further);
     unreported.addAll(further);
-    var warnings = new ArrayList<Warning>();
+    var warnings =
+        new ArrayList<>(
+            ConstrainedLiveness.doubts(
+                machine.spec(),
+                it -> answers.get(it) instanceof Answer.Holds,
+                time.minusNanos(System.nanoTime() - start)));
+    warnings.forEach(it -> undecided.addAll(it.names()));
     answers.forEach((name, answer) -> {
       var property = Property.<Object>eventually(name, _ -> true); // only its name is used
       if (answer instanceof Answer.Undecided it) {
@@ -169,7 +180,8 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     warnings.addAll(machine.spec().config().postconditions());
     for (var doubt : machine.spec().remarks().all()) {
       if (doubt.kind() == Remark.Kind.CONSTRAINED_LIVENESS
-          && answers.get(doubt.subject()) instanceof Answer.Violated) {
+          && (answers.get(doubt.subject()) instanceof Answer.Violated
+              || undecided.contains(doubt.subject()))) {
         warnings.removeIf(it -> it.text().equals(doubt.text()));
       }
     }

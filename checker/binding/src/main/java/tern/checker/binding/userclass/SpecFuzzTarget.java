@@ -38,6 +38,7 @@ final class SpecFuzzTarget extends ClassFuzzTarget {
     var warnings = new ArrayList<>(evaluator.remarks().warningsOfSample());
     if (seeksViolations) {
       warnings.addAll(evaluator.config().postconditions());
+      warnings.addAll(spec.leftOutParts().safetyDoubts());
     }
     return warnings;
   }

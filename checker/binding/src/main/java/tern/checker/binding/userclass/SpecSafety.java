@@ -24,8 +24,9 @@ final class SpecSafety {
     this.starts = Lazy.of(() -> Set.copyOf(starts));
   }
 
-  /// Returns two properties for the safety conjuncts of each `PROPERTY`, of which one is about the
-  /// initial states. Any other conjunct becomes a liveness property that walks cannot refute.
+  /// Returns two properties for the conjuncts of each `PROPERTY` that a state or step decides, of
+  /// which one is about the initial states. Its liveness becomes a property that walks cannot
+  /// refute.
   List<Property<SpecState>> properties() {
     var properties = new ArrayList<Property<SpecState>>();
     for (var shape : ask(spec::shapes)) {

@@ -64,7 +64,12 @@ public final class ExploreReport implements CommandResult {
     this.graph = result.graph();
     this.extent = graph.extent();
     this.seconds = seconds;
-    this.properties = PropertyResults.properties(graph);
+    boolean isInDoubt =
+        !new Judgement(/* isViolated= */ false, ownDoubts, result.judgement().skips()).passes();
+    this.properties =
+        PropertyResults.properties(graph).stream()
+            .map(it -> isInDoubt && ownNames.contains(it.name()) ? it.inDoubt() : it)
+            .toList();
     this.violations =
         result.violations().stream()
             .map(it -> Counterexample.of(it.property(), it.path()))
@@ -74,7 +79,7 @@ public final class ExploreReport implements CommandResult {
             .toList();
     this.established =
         start
-            .sampledOwn(ownNames, Established.BEFORE_LIMIT)
+            .sampledOwn(ownNames, isInDoubt ? "as far as TLC can tell" : Established.BEFORE_LIMIT)
             .searched(properties)
             .skipping(result.judgement().skips());
     this.judgement =
@@ -208,6 +213,9 @@ public final class ExploreReport implements CommandResult {
   }
 
   private static String outcome(PropertyReport property) {
+    if (!property.decided() && !property.holds() && !property.isReach()) {
+      return "not decided";
+    }
     var suffix = property.decided() ? "" : " so far";
     if (property.isReach()) {
       return (property.holds() ? "found" : "not found") + suffix;

@@ -22,9 +22,11 @@ import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.TlcRun;
 import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.Verdict;
+import tern.engine.text.Warning;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.kernel.invariant.Property.Kind;
+import tern.tla.UserError;
 import tern.tla.config.Config;
 import tern.tla.config.Config.Behaviours.Specification;
 import tern.tla.wire.Remark;
@@ -142,6 +144,10 @@ record SpecJob(
       var result = run.await();
       watch.interrupt();
       remarks.addAll(run.remarks().texts(Remark.Kind.TLC_WARNING));
+      var doubt = run.remarks().warnings().stream().filter(Warning::isDoubt).findFirst();
+      if (doubt.isPresent() && result.verdict() instanceof Verdict.Holds) {
+        throw new UserError(doubt.get().text());
+      }
       return result;
     }
   }

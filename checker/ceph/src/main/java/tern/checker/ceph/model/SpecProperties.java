@@ -73,15 +73,9 @@ public record SpecProperties(
     constants = List.copyOf(constants);
   }
 
-  /// Returns the names of the temporal properties that `tern liveness` is asked about, or else of
-  /// the others. Without fairness, a `PROPERTY` is taken to be about safety.
-  public List<String> temporalNames(boolean ofLiveness) {
-    boolean isFair =
-        behaviours instanceof Behaviours.Specification(var formula) && !formula.equals("Spec");
-    return all.stream()
-        .filter(it -> !it.invariant() && isFair == ofLiveness)
-        .map(Named::name)
-        .toList();
+  /// Returns the names of the properties that are not invariants.
+  public List<String> temporalNames() {
+    return all.stream().filter(it -> !it.invariant()).map(Named::name).toList();
   }
 
   public boolean has(String name) {

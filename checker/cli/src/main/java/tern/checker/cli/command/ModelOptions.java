@@ -129,7 +129,9 @@ public final class ModelOptions {
   public Judgement judgement(boolean isViolated) {
     var summary =
         Warning.unfinished("a property of the model's file could not be checked; correct it");
-    return Judgement.decided(isViolated).with(hasDoubt ? List.of(summary) : List.of());
+    return Judgement.decided(isViolated)
+        .with(evaluator.doubts().stream().map(it -> Warning.unfinished(it.text())).toList())
+        .with(hasDoubt ? List.of(summary) : List.of());
   }
 
   /// Prefixes `./` to a file name that begins with a dash, so that it is not mistaken for an
