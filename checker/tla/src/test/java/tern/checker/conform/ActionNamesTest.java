@@ -109,7 +109,7 @@ final class ActionNamesTest {
     var message = String.valueOf(error.getMessage());
     assertTrue(message.contains("\nDoor and Top.tla have the same state graph: 2 "), message);
     assertTrue(message.contains("1  enter(1)\n      • pc[1]: \"enter\" → \"leave\"\n"), message);
-    assertTrue(message.endsWith("is false where pc[1] = \"leave\""), message);
+    assertTrue(message.contains("is false where pc[1] = \"leave\"\nDoor and"), message);
   }
 
   @Test
