@@ -1,5 +1,6 @@
 package tern.checker.conform;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -12,7 +13,10 @@ import java.util.Set;
 import java.util.function.Function;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcSpec;
+import tern.checker.value.Bool;
+import tern.checker.value.Int;
 import tern.checker.value.Value;
+import tern.engine.text.Warning;
 import tern.tla.config.AssignedConstants;
 import tern.tla.config.ConfigFile;
 import tern.tla.load.ApartFromClasses;
@@ -20,7 +24,9 @@ import tern.tla.load.SpecEvaluator;
 import tern.tla.syntax.ParsedSpec;
 
 /// A TLC process that serves one replay after another, and ends with this JVM. A start would cost
-/// more than a whole replay, and lose the compiled code. The next replay may have other constants.
+/// more than a whole replay, and lose the compiled code. No result may depend on an earlier replay,
+/// so the next one must have the same files, and its constants may differ only in integers and
+/// booleans.
 final class KeptTlc {
   private static final int MAX_IDLE = 4;
 
@@ -46,11 +52,11 @@ final class KeptTlc {
   ///
   /// @param entries the configuration, without the values that can change
   private record Key(
-      Path module, List<String> texts, List<Path> library, TlcJar jar, String entries) {}
+      Path module, ModuleTexts texts, List<Path> library, TlcJar jar, String entries) {}
 
-  private KeptTlc(Key key, ParsedSpec modules, ConfigFile config, Map<String, Value> constants) {
+  private KeptTlc(Key key, ConfigFile config, Map<String, Value> constants) {
     this.key = key;
-    this.modules = modules;
+    this.modules = new ParsedSpec(key.module(), key.library());
     this.constants = constants;
     this.spec = new SpecEvaluator(key.module(), config, key.library(), key.jar());
   }
@@ -58,33 +64,39 @@ final class KeptTlc {
   /// Runs a job with a process that has the comparison's spec and constants, and that no other job
   /// uses meanwhile.
   static <T> T use(SpecComparison<?, ?> comparison, TlcJar jar, Function<KeptTlc, T> job) {
-    var module = comparison.module;
+    boolean mayBeKept = !mayHaveOverrides(comparison, jar);
     var config = comparison.config;
-    var modules = new ParsedSpec(module, comparison.library);
-    var constants =
-        mayHaveOverrides(comparison, jar) ? Map.<String, Value>of() : changeable(config);
+    var directories = comparison.library.stream().filter(Files::isDirectory).toList();
+    var texts = ModuleTexts.of(comparison.module, directories);
+    // TLC evaluates the definitions of an inner module in advance, and would keep their values.
+    var constants = texts.hasInnerModule() ? Map.<String, Value>of() : changeable(config);
     var blank = config;
     for (var name : constants.keySet()) {
       blank = blank.with(name, "0");
     }
-    var key = new Key(module, modules.texts(), comparison.library, jar, blank.entries().toString());
-    var tlc = take(key).orElseGet(() -> new KeptTlc(key, modules, config, constants));
+    var key =
+        new Key(comparison.module, texts, comparison.library, jar, blank.entries().toString());
+    var tlc = take(key).orElseGet(() -> new KeptTlc(key, config, constants));
     try {
       if (!tlc.constants.equals(constants)) {
         tlc.spec.change(config, constants);
         tlc.constants = constants;
       }
       return job.apply(tlc);
-    } catch (RuntimeException e) {
-      tlc.spec.close(); // it may have stopped half-way, and starts again if it is needed
-      tlc.constants = constants;
+    } catch (RuntimeException | VirtualMachineError e) {
+      mayBeKept = false; // it may have stopped half-way
       throw e;
     } finally {
-      giveBack(tlc);
+      if (mayBeKept) {
+        giveBack(tlc);
+      } else {
+        tlc.spec.close();
+      }
     }
   }
 
-  /// Whether an operator may be defined in Java. A change of constants would lose its value.
+  /// Whether an operator may be defined in a user's Java, which can read any file and keep any
+  /// value.
   private static boolean mayHaveOverrides(SpecComparison<?, ?> comparison, TlcJar jar) {
     return !jar.isBundledVersion()
         || !TlcSpec.libraryJars(comparison.module, comparison.library).isEmpty()
@@ -92,21 +104,32 @@ final class KeptTlc {
         || comparison.library.stream().anyMatch(ApartFromClasses::hasOverride);
   }
 
-  /// Returns the constants that a running TLC can change: those without model values, provided that
-  /// the configuration has no substitution.
+  /// Returns the integers and booleans among the constants, provided that TLC needs no substitution
+  /// for any constant. A string may not change, because TLC orders strings as it has first met
+  /// them.
   private static Map<String, Value> changeable(ConfigFile config) {
     var assigned = new AssignedConstants(config);
     var values = new HashMap<String, Value>();
     if (config.assignments().stream().allMatch(it -> it.isLiteral() && it.sign().is("="))) {
-      assigned.effective().stream()
-          .filter(it -> it.names().isEmpty())
-          .forEach(
-              it -> assigned.value(it).ifPresent(value -> values.put(it.name().text(), value)));
+      for (var it : assigned.effective()) {
+        assigned
+            .value(it)
+            .filter(value -> value instanceof Int || value instanceof Bool)
+            .ifPresent(value -> values.put(it.name().text(), value));
+      }
     }
     return values;
   }
 
+  /// Whether the process runs, and has raised no doubt, which would stay with it.
+  private boolean isFitForMore() {
+    return spec.isRunning() && spec.remarks().warnings().stream().noneMatch(Warning::isDoubt);
+  }
+
   private static synchronized Optional<KeptTlc> take(Key key) {
+    var unfit = IDLE.stream().filter(it -> !it.isFitForMore()).toList();
+    unfit.forEach(it -> it.spec.close());
+    IDLE.removeAll(unfit);
     var found = IDLE.stream().filter(it -> it.key.equals(key)).findFirst();
     found.ifPresent(IDLE::remove);
     return found;
@@ -123,7 +146,7 @@ final class KeptTlc {
     IDLE.forEach(it -> it.spec.close());
   }
 
-  /// Prints a line on standard error, unless an earlier replay of this spec has.
+  /// Prints a line on standard error, unless an earlier replay with this process has.
   void printOnce(String line) {
     if (printed.add(line)) {
       System.err.println(line);

@@ -13,10 +13,28 @@ import tern.checker.value.Value;
 import tern.engine.shrink.Cut;
 
 /// Finds a short route to a failure of a [ComparedGraph]. It removes steps, and takes shortcuts
-/// through the compared states, for as long as some failure remains.
-record RouteShrinker<S, E>(ComparedGraph<S, E> graph, List<Integer> starts) {
+/// through the compared states, for as long as some failure remains. Its work is limited, since the
+/// tries on a long route that cannot be shortened would take quadratic time.
+final class RouteShrinker<S, E> {
   /// The length up to which runs of every length are cut out. Longer ones are halved.
   private static final int SHORT_RUN = 8;
+
+  /// The work that a new state counts as. A step from a compared state counts as 1.
+  private static final int STATE_WORK = 20;
+
+  /// The work that is allowed beyond that of the replay itself.
+  private static final int EXTRA_WORK = 20_000 * STATE_WORK;
+
+  private final ComparedGraph<S, E> graph;
+  private final List<Integer> starts;
+  private long workLeft;
+
+  /// Prepares to shrink the failure of a replay that was allowed to compare `states` states.
+  RouteShrinker(ComparedGraph<S, E> graph, List<Integer> starts, int states) {
+    this.graph = graph;
+    this.starts = starts;
+    this.workLeft = (long) states * STATE_WORK + EXTRA_WORK;
+  }
 
   /// Returns a route to a failure, of which the graph must have one.
   Route<E> shrunk() {
@@ -32,9 +50,10 @@ record RouteShrinker<S, E>(ComparedGraph<S, E> graph, List<Integer> starts) {
 
   private Route<E> withoutRuns(Route<E> route, int size) {
     var best = route;
+    int stride = Math.ceilDiv(size, SHORT_RUN);
     for (int from = best.length() - size;
-        from >= 0;
-        from = Math.min(from - 1, best.length() - size)) {
+        from >= 0 && workLeft > 0;
+        from = Math.min(from - stride, best.length() - size)) {
       var rest = new Route<>(best.start(), new Cut(from, from + size).apply(best.edges()));
       best =
           retake(rest, /* replaces= */ false)
@@ -53,6 +72,7 @@ record RouteShrinker<S, E>(ComparedGraph<S, E> graph, List<Integer> starts) {
     var route = new Route<E>(wanted.start(), new ArrayList<>());
     for (var step : wanted.edges()) {
       var call = step.step().action();
+      workLeft -= graph.isCompared(route.end()) ? 1 : STATE_WORK;
       var node = graph.at(route.end());
       if (node.failure() == null) {
         node.edges().stream()

@@ -162,11 +162,13 @@ public final class SameGraph<S, E> {
   /// Replays random behaviours of the spec on the protocol, until `states` different states have
   /// been compared. In each, both sides must have the same steps, and each property that both
   /// define must have the same value. The model may be of any size, and one with fewer states is
-  /// compared completely. TLC keeps running for the next replay, even if that has other constants.
+  /// compared completely. Some walks grow with the number of states. TLC keeps running for the next
+  /// replay, if that has the same files and differs only in integer and boolean constants.
   ///
   /// @throws AssertionError with a shrunk trace, if the sides differ, the protocol throws, or a
   ///   safety property of the protocol or of the `.cfg` file is violated. Also if the result is not
   ///   decided.
+  /// @throws IllegalStateException if the thread is interrupted, which also stops TLC
   public Replayed replay(int states, long seed) {
     if (states < 1) {
       throw new IllegalArgumentException("states must be at least 1: " + states);

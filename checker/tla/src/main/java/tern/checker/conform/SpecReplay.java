@@ -22,7 +22,7 @@ record SpecReplay<S, E>(SpecComparison<S, E> comparison, TlcJar jar) {
       var origin = "Again: .replay(%s, %sL)".formatted(states, seed);
       var report = new ReplayReport<>(comparison);
       if (new ReplayWalks<>(graph, states, seed).findFailure(starts)) {
-        throw report.ofRoute(graph, new RouteShrinker<>(graph, starts).shrunk(), origin);
+        throw report.ofRoute(graph, new RouteShrinker<>(graph, starts, states).shrunk(), origin);
       }
       var hidden = graph.side.compareEqualStates(graph::isCompared, Limits.NONE);
       if (hidden.isPresent()) {

@@ -41,9 +41,10 @@ public final class Answer<T> {
   /// Waits for the result and returns it.
   ///
   /// @throws TlcException if TLC cannot evaluate the request, or has exited
+  /// @throws IllegalStateException if the thread is interrupted
   public T await() {
     try {
-      return decoder.apply(bytes.join());
+      return decoder.apply(Waiting.resultOf(bytes));
     } catch (CompletionException failure) {
       if (failure.getCause() instanceof TlcException cause) {
         throw cause;

@@ -96,7 +96,7 @@ public final class TlcRun implements AutoCloseable {
 
   /// Waits for the run to end and returns its result.
   public TlcResult await() {
-    return result.join();
+    return Waiting.resultOf(result);
   }
 
   /// Returns the remarks on the spec that the run has raised so far.

@@ -87,7 +87,10 @@ final class RequestHandler {
     spec = new LoadedSpec(tool); // the actions depend on the constants
     innerActions.clear();
     properties.clear();
-    var _ = Assumptions.require(tool);
+    if (!Assumptions.require(tool).isEmpty()) {
+      throw new FaultException(
+          Kind.ASSUMPTION, "an ASSUME cannot be evaluated with these constants");
+    }
     spec.writeSignature(out);
   }
 

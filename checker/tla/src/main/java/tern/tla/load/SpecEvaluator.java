@@ -84,12 +84,17 @@ public final class SpecEvaluator implements AutoCloseable {
     return new SpecEvaluator(module, changed, library, tlc);
   }
 
-  /// Changes to a configuration that differs only in these values, without starting TLC again.
+  /// Changes to a configuration that differs only in these values, if possible without starting TLC
+  /// again.
   public synchronized void change(ConfigFile other, Map<String, Value> constants) {
     config = other;
     shapes = null;
     if (running != null) {
-      running.service().setConstants(constants);
+      try {
+        running.service().setConstants(constants);
+      } catch (TlcException _) {
+        close(); // the next start reports the fault or the doubt, as a first one would
+      }
     }
   }
 
@@ -213,9 +218,14 @@ public final class SpecEvaluator implements AutoCloseable {
     return line;
   }
 
+  /// Whether TLC has started, and has not ended since.
+  public synchronized boolean isRunning() {
+    return running != null && running.service().isRunning();
+  }
+
   /// Lets the next question start TLC again, if it has ended.
   private synchronized void closeIfEnded() {
-    if (running != null && !running.service().isRunning()) {
+    if (!isRunning()) {
       close();
     }
   }
