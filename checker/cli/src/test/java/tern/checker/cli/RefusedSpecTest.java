@@ -90,6 +90,14 @@ final class RefusedSpecTest {
   }
 
   @Test
+  void aSpecInWhichTlcFindsNoNextStateRelationIsRefused() throws IOException {
+    for (var rest : new String[] {"", "/\\ Steps(x' = 1)"}) {
+      var definitions = "Steps(A) == [][A]_x\nZero == x = 0\nSpec == Zero " + rest;
+      assertHas("TLC finds no next-state relation", explore(2, definitions, "INVARIANT Zero"));
+    }
+  }
+
+  @Test
   void aModelValueIsRefusedOnlyIfStatesHaveTheStringOfItsName() throws IOException {
     var definitions =
         """

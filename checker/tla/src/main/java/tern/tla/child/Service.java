@@ -9,10 +9,12 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
+import tern.tla.wire.Fault;
 import tern.tla.wire.FrameStream;
 import tern.tla.wire.Remark;
 import tern.tla.wire.ReplyKind;
 import tern.tla.wire.SpecLocation;
+import tlc2.tool.ITool;
 
 /// Answers the parent's requests about one spec until the input ends. Each request is evaluated by
 /// one thread.
@@ -33,6 +35,16 @@ final class Service {
     var used = UsedDefinitions.of(spec.tool(), location).tree();
     ModelValues.declare(spec, used, location);
     StateLevel.refuseIfIgnored(used);
+    requireNextStateRelation(spec.tool());
+  }
+
+  /// Refuses a spec in which TLC has found only an initial predicate, as TLC's own search does.
+  private static void requireNextStateRelation(ITool tool) {
+    if (tool.getNextStateSpec() == null && tool.getInitStateSpec().size() > 0) {
+      throw new FaultException(
+          Fault.Kind.CONFIG,
+          "TLC finds no next-state relation: name NEXT beside INIT, or give the SPECIFICATION a conjunct [][Next]_vars that is outside any LET, label, \\A and operator with parameters");
+    }
   }
 
   void run() throws IOException {
