@@ -190,6 +190,7 @@ public final class ActorNodes<M> {
   }
 
   private List<ActorState> withHistories(InitialState<M> start) {
+    Watchdog.noteProgress();
     var nodes = new ArrayList<>(start.nodes);
     histories.all().forEach(it -> nodes.add(ActorState.of(it.initial)));
     for (var effect : start.effects) {

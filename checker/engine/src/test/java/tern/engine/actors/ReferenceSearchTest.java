@@ -161,8 +161,7 @@ class ReferenceSearchTest {
     private static boolean isIdle(State state, Edge edge) {
       return switch (edge.event().getClass().getSimpleName()) {
         case "Crash", "Lose", "Duplicate" -> true;
-        case "Receive" -> edge.next().equals(state);
-        default -> false;
+        default -> edge.next().equals(state);
       };
     }
 
