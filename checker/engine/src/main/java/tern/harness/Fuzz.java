@@ -29,6 +29,7 @@ import tern.engine.simulator.CalmPhase;
 import tern.engine.simulator.DelayPolicy;
 import tern.engine.simulator.SimulationContext;
 import tern.engine.system.Subject;
+import tern.engine.system.Unreadable;
 import tern.engine.text.Warning;
 import tern.engine.warn.Skips;
 
@@ -273,7 +274,7 @@ public final class Fuzz<S, E> {
   @Internal
   public FuzzOutcome<S, E> run(FuzzListener<S, E> listener) {
     fuzzed.requireKnownSkips();
-    return new FuzzSearch<>(fuzzed, plan, listener).run();
+    return Unreadable.refusingDeepValues(() -> new FuzzSearch<>(fuzzed, plan, listener).run());
   }
 
   /// Runs the fuzzer, and returns its result if it [holds][FuzzResult#holds]. Intended for tests.

@@ -213,7 +213,7 @@ public final class History<O, R extends @Nullable Object> {
         throw new InvalidProtocolException(
             "an operation or result was changed to %s after the history had recorded it"
                 .formatted(Plain.of(ValueFormat.text(it.value))),
-            "record a copy, or mark a field that the model ignores as transient");
+            "record a copy, or mark a field as transient if no step of the model reads it");
       }
     }
   }

@@ -263,6 +263,7 @@ public final class Stage<S, E> {
         .stopped()
         .filter(it -> !chosenLimits.contains(it))
         .ifPresent(it -> doubts.add(Warning.unfinished(ofDefaultLimit(it))));
+    graph.equalValuesDoubt().ifPresent(doubts::add);
     doubts.addAll(VacuousPasses.ofNetwork(position.protocol));
     if (position.invariants.isEmpty() && !position.unchecked.isEmpty()) {
       var text =

@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSet;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -85,11 +88,53 @@ class EqualStatesTest {
   }
 
   @Test
-  void aFieldThatCountsForeverButIsNotReadPassesOnASample() {
-    var result = Check.of(RETRIES).always("True", it -> true).requireHolds();
+  void aFieldThatEqualsIgnoresIsTestedFarBeyondTheMergedGraph() {
+    var check = Check.of(RETRIES).always("FewRetries", it -> it.retries < 1_100);
+    assertEquals(Verdict.VIOLATED, check.untilFirst().run().verdict());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aPromisedOrderIsTestedCompletelyUpToAMillionStates() {
+    var descending = List.of(8, 7, 6, 5, 4, 3, 2, 1);
+    var check = Check.of(arrivals(8)).always("NotDescending", it -> !it.order().equals(descending));
+    assertEquals(descending, check.run().violations().getFirst().path().last().order());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aFieldThatCountsForeverIsADoubt() {
+    var result = Check.of(RETRIES).always("True", it -> true).run();
+    assertEquals(Verdict.NOT_DECIDED, result.verdict());
     assertEquals(2, result.states());
-    assertTrue(result.toString().contains(SAMPLE), result::toString);
-    assertEquals(List.of(), result.warnings());
+    var error = assertThrows(AssertionError.class, result::requireHolds);
+    assertTrue(error.toString().contains("differ in Request.retries"), error::toString);
+    assertTrue(error.toString().contains(".skip(\"equal-values\")"), error::toString);
+  }
+
+  private static Machine<Set<Integer>> hashedArrivals(int clients) {
+    return new Machine<>(
+        Set.of(),
+        now ->
+            IntStream.range(0, clients)
+                .mapToObj(client -> {
+                  // A table that never grows keeps colliding numbers in their order of arrival.
+                  var more = new HashSet<Integer>(16, 100);
+                  more.addAll(now);
+                  more.add(64 * (client / 2) + client % 2);
+                  return new Step<Set<Integer>, Object>(client, Collections.unmodifiableSet(more));
+                })
+                .toList());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void theOrderOfAHashCollectionPassesOnASampleThatDoesNotDependOnTheThreads() {
+    var check = Check.of(hashedArrivals(14)).always("True", it -> true);
+    var alone = check.threads(1).requireHolds();
+    assertEquals(List.of(), alone.warnings());
+    assertTrue(alone.toString().contains(SAMPLE), alone::toString);
+    assertEquals(alone.toString(), check.threads(3).requireHolds().toString());
   }
 
   @Test
@@ -107,20 +152,11 @@ class EqualStatesTest {
 
   @Test
   @Tag("exhaustive")
-  void theSampleOfALargeGraphDoesNotDependOnTheThreads() {
-    var check = Check.of(arrivals(17)).always("True", it -> true);
-    var alone = check.threads(1).requireHolds().toString();
-    assertTrue(alone.contains(SAMPLE), alone);
-    assertEquals(alone, check.threads(3).requireHolds().toString());
-  }
-
-  @Test
-  @Tag("exhaustive")
   void theSampleFindsAnOrderFarFromTheStart() {
     var check =
-        Check.of(arrivals(17))
-            .always("Early", it -> it.order().size() < 17 || it.order().getLast() != 1);
-    assertThrows(UnboundedException.class, check.maxStates(200_000).threads(1)::run);
+        Check.of(hashedArrivals(14))
+            .always("Early", it -> it.size() < 14 || List.copyOf(it).getLast() != 1);
+    assertThrows(UnboundedException.class, check.maxStates(20_000).threads(1)::run);
   }
 
   @SuppressWarnings("ArrayRecordComponent")

@@ -37,6 +37,9 @@ public record GoalSearch<S, E>(Optional<Path<S, E>> path, long states, boolean a
                 "%s: the search reached a limit after %,d states without finding a matching state; use smaller bounds",
                 name, graph.expanded()));
       }
+      if (path.isEmpty()) {
+        requireNoDoubt(name, graph);
+      }
       return new GoalSearch<>(path, graph.expanded(), !graph.failures().isEmpty());
     }
   }
@@ -61,7 +64,16 @@ public record GoalSearch<S, E>(Optional<Path<S, E>> path, long states, boolean a
   /// Explores every state; throws if a limit is reached first, or if the protocol throws.
   public static <S, N, E> StateGraph<S, E> all(
       String name, NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions, Limits limits) {
-    return warn(requireComplete(name, exploreWith(explorer(), name, system, questions, limits)));
+    var graph = requireComplete(name, exploreWith(explorer(), name, system, questions, limits));
+    requireNoDoubt(name, graph);
+    return warn(graph);
+  }
+
+  private static void requireNoDoubt(String name, StateGraph<?, ?> graph) {
+    var doubt = graph.equalValuesDoubt();
+    if (doubt.isPresent()) {
+      throw new UserError(name + ": " + doubt.get().text());
+    }
   }
 
   /// Says if the graph is exact only by a sample of its equal states, and returns it.

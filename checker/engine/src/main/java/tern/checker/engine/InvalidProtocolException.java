@@ -18,8 +18,8 @@ import tern.engine.Internal;
 ///
 /// Tern throws this exception if in any step:
 ///
-/// - a state, message or event is changed in place. In a class without `equals`, mark a field that
-///   is only a cache as `transient`;
+/// - a state, message or event is changed in place. In a class without `equals`, mark a field as
+///   `transient` if no step or property reads it;
 /// - a step returns a new array, or a new object without `equals` and `hashCode`, because equal
 ///   states would never be recognised;
 /// - a handler changes a field of its `Actor`;
@@ -41,7 +41,7 @@ import tern.engine.Internal;
 ///
 /// A search that finds nothing is refused if the protocol has meanwhile changed one of its own
 /// fields, or a variable that it has captured. Keep such a value in the state, or in a `transient`
-/// field if no step depends on it.
+/// field if no step or property reads it.
 public final class InvalidProtocolException extends IllegalArgumentException {
   private static final long serialVersionUID = 1;
 

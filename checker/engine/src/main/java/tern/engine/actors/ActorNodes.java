@@ -244,7 +244,7 @@ public final class ActorNodes<M> {
     if (MutationFingerprint.differs(fingerprints[actor.node()], roster.behaviour(actor))) {
       throw new InvalidProtocolException(
           "the actor " + actor.group() + " changes one of its fields",
-          "keep that value in the actor's state, or mark a field that is only a cache as transient");
+          "keep that value in the actor's state, or mark a field as transient if no step or property reads it");
     }
   }
 

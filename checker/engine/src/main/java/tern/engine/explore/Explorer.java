@@ -176,7 +176,17 @@ public final class Explorer {
         graph.staleReport().isPresent() ? unreducedSample(cache, questions, limits) : graph;
     int expanded = compared.hang().isEmpty() ? compared.expanded() : 0;
     var predicates = (List<Predicate<S>>) laterPredicates;
-    var check = MergeCheck.run(cache, questions, predicates, compared, it -> it < expanded, limits);
+    var check =
+        MergeCheck.run(
+            cache,
+            questions,
+            predicates,
+            compared,
+            it -> it < expanded,
+            /* isSample= */ false,
+            limits);
+    boolean isWhole = graph.staleReport().isEmpty() || compared.complete();
+    check.doubt(isWhole).ifPresent(graph::setEqualValuesDoubt);
     if (graph.complete()) {
       graph.setEqualStatesSample(check.sampleSize(compared.complete()));
       check
@@ -193,7 +203,10 @@ public final class Explorer {
       TransitionCache<S, N, M, E> cache, List<Question<S, N>> questions, Limits limits) {
     var task =
         SearchTask.<S, N, M, E>exhaustive(
-            questions, MergeCheck.small(limits), ExploreProgress.NONE, /* checkpoints= */ null);
+            questions,
+            MergeCheck.small(limits, cache.mergedValues),
+            ExploreProgress.NONE,
+            /* checkpoints= */ null);
     return stopping(EarlyStop.NEVER).runOnce(cache, task);
   }
 

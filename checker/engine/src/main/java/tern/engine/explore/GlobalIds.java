@@ -110,7 +110,7 @@ final class GlobalIds<N, M> {
       throw new InvalidProtocolException(
           "equal states differ in %s, and several processes cannot test that they behave alike"
               .formatted(cache.mergedValues.names()),
-          "keep an order in a List or drop it with Set.copyOf or Map.copyOf, and mark a field that is only a cache as transient");
+          "keep an order in a List or drop it with Copy, and mark a field as transient if no step or property reads it");
     }
   }
 

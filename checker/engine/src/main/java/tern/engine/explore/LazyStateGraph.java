@@ -65,11 +65,20 @@ public final class LazyStateGraph<S, N, E> {
 
   /// Tests whether the system can tell the states that have been `expanded` from the equal but
   /// distinguishable ones that were merged with them.
-  public Optional<MergeCheck<S, E>> checkMerges(IntPredicate expanded, Limits limits) {
+  ///
+  /// @param isSample whether a sample will do, even for an order that a collection promises
+  public Optional<MergeCheck<S, E>> checkMerges(
+      IntPredicate expanded, boolean isSample, Limits limits) {
     return cache.hasMerged()
         ? Optional.of(
             MergeCheck.run(
-                cache, questions, /* otherPredicates= */ List.of(), graph, expanded, limits))
+                cache,
+                questions,
+                /* otherPredicates= */ List.of(),
+                graph,
+                expanded,
+                isSample,
+                limits))
         : Optional.empty();
   }
 

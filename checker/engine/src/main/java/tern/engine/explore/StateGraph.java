@@ -26,6 +26,7 @@ import tern.engine.store.LongList;
 import tern.engine.store.PairTable;
 import tern.engine.system.Question;
 import tern.engine.system.Thrown;
+import tern.engine.text.Warning;
 import tern.engine.usercode.HangException;
 
 /// The result of an exploration: the states found, numbered from 0 in breadth-first order, each
@@ -63,6 +64,8 @@ public final class StateGraph<S, E> {
 
   /// The size of the sample on which equal states were seen to behave alike, if it was only that.
   private OptionalInt equalStatesSample = OptionalInt.empty();
+
+  private @Nullable Warning equalValuesDoubt;
 
   /// The fields by which this graph keeps equal states apart, or null if it does not.
   private @Nullable String keptApartBy;
@@ -188,6 +191,10 @@ public final class StateGraph<S, E> {
 
   void setKeptApartBy(String fields) {
     keptApartBy = fields;
+  }
+
+  void setEqualValuesDoubt(Warning doubt) {
+    equalValuesDoubt = doubt;
   }
 
   void setEqualStatesSample(OptionalInt size) {
@@ -327,6 +334,11 @@ public final class StateGraph<S, E> {
   /// is exact only under that rule; see [MergeCheck].
   public OptionalInt equalStatesSample() {
     return equalStatesSample;
+  }
+
+  /// Returns the doubt that remains if a protocol may rely on what that sample has left out.
+  public Optional<Warning> equalValuesDoubt() {
+    return Optional.ofNullable(equalValuesDoubt);
   }
 
   /// Returns the fields by which the search has kept equal states apart: either they behave

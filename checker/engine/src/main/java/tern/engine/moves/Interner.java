@@ -4,7 +4,9 @@ import java.lang.invoke.VarHandle;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.Nullable;
+import tern.engine.store.CacheSlots;
 import tern.engine.store.IntArray;
 import tern.engine.store.ObjectSizes;
 import tern.engine.store.PagedArray;
@@ -23,6 +25,8 @@ public final class Interner<T> {
       ObjectSizes.object(Integer.BYTES + 3 * ObjectSizes.REFERENCE)
           + 2 * ObjectSizes.REFERENCE
           + ObjectSizes.INTEGER;
+
+  private static final int RECORDED_BITS = 10;
 
   private final ConcurrentMap<Object, Integer> ids = new ConcurrentHashMap<>();
   private final PagedArray<T> values = new PagedArray<>();
@@ -48,9 +52,13 @@ public final class Interner<T> {
 
   private final IntArray upperCodes = new IntArray();
 
-  private volatile boolean hasMerged;
+  /// Whether values have been merged that differ in more than the order of a hash collection.
+  private volatile boolean hasMergedPromised;
 
-  private record Merging(String name, MergedValues merged) {}
+  /// The place in which merged values are recorded.
+  ///
+  /// @param recorded a direct-mapped cache of the codes of the variants that are in the record
+  private record Merging(String name, MergedValues merged, AtomicLongArray recorded) {}
 
   /// A value with its hash code.
   private record Key(Object value, int hash) {
@@ -103,7 +111,8 @@ public final class Interner<T> {
   /// @param merged the record of the equal but [distinguishable][Details] values that share an id,
   ///   or null to give such values different ids
   static <T> Interner<T> ofUser(String what, String name, @Nullable MergedValues merged) {
-    var merging = merged == null ? null : new Merging(name, merged);
+    var merging =
+        merged == null ? null : new Merging(name, merged, new AtomicLongArray(1 << RECORDED_BITS));
     return new Interner<>(what, /* hashesOnce= */ false, new ValueCodes(merged == null), merging);
   }
 
@@ -132,11 +141,19 @@ public final class Interner<T> {
     if (id == IntArray.NO_ID) {
       id = SlowPath.call(() -> addCoded(value, code));
     }
-    if (merging != null && !hasMerged && ValueCodes.form(code) != ValueCodes.form(upperCode(id))) {
-      merging.merged.add(merging.name, stored(id), value);
-      hasMerged = true;
+    if (merging != null
+        && !hasMergedPromised
+        && ValueCodes.form(code) != ValueCodes.form(upperCode(id))) {
+      recordVariant(merging, stored(id), value, code);
     }
     return (code >>> Integer.SIZE << Integer.SIZE) | id;
+  }
+
+  private void recordVariant(Merging merging, T stored, T variant, long code) {
+    if (merging.recorded.getAndSet(CacheSlots.of(code, RECORDED_BITS), code) != code
+        && merging.merged.add(merging.name, stored, variant)) {
+      hasMergedPromised = true;
+    }
   }
 
   /// Interleaves the positive and negative ids of codes.

@@ -73,7 +73,11 @@ final class ValueCodes {
   }
 
   long of(Object value) {
-    return read(value, structure(value));
+    try {
+      return read(value, structure(value));
+    } catch (StackOverflowError _) {
+      throw Unreadable.tooDeep("a " + value.getClass().getName());
+    }
   }
 
   private Structure structure(Object value) {
@@ -104,7 +108,7 @@ final class ValueCodes {
   }
 
   private long readPart(Object value, int slot) {
-    long code = of(value);
+    long code = read(value, structure(value));
     if ((code & MODIFIABLE) == 0) {
       recent[slot] = new Recent(value, code);
     }

@@ -24,7 +24,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
-import tern.engine.reflect.Details;
+import tern.engine.reflect.CanonicalMap;
+import tern.engine.reflect.CanonicalSet;
+import tern.engine.reflect.ComparedFields;
 import tern.engine.reflect.PerClass;
 import tern.engine.reflect.RecordType;
 import tern.engine.reflect.ValueType;
@@ -55,10 +57,7 @@ final class AddressRenaming {
       case null -> SymmetryTerm.constant(NULL);
       case Address address -> SymmetryTerm.variable(address.node());
       case Enum<?> constant -> SymmetryTerm.constant(constant.name().hashCode());
-      case Record record ->
-          SymmetryTerm.sequence(
-              record.getClass().getName().hashCode(),
-              terms(orRefuse(record, () -> RecordType.parts(record))));
+      case Record record -> termOfRecord(record);
       case Map<?, ?> map -> term(map.entrySet());
       case Map.Entry<?, ?> it ->
           SymmetryTerm.sequence(ENTRY, List.of(term(it.getKey()), term(it.getValue())));
@@ -66,8 +65,24 @@ final class AddressRenaming {
           SymmetryTerm.sequence(OPTIONAL, terms(optional.stream().toList()));
       case Set<?> set -> SymmetryTerm.set(terms(set));
       case Collection<?> elements -> SymmetryTerm.sequence(SEQUENCE, terms(elements));
-      default -> SymmetryTerm.constant(requireNoAddress(value).hashCode());
+      default ->
+          value.getClass().isArray()
+              ? term(ValueType.elements(requireNoAddress(value)))
+              : SymmetryTerm.constant(requireNoAddress(value).hashCode());
     };
+  }
+
+  /// Equal records must have equal terms. So one with its own `equals` stands for its hash code,
+  /// or, if it holds an address, for the components that it compares.
+  private static SymmetryTerm termOfRecord(Record record) {
+    int type = record.getClass().getName().hashCode();
+    if (!ComparedFields.isHandWritten(record.getClass())) {
+      return SymmetryTerm.sequence(type, terms(orRefuse(record, () -> RecordType.parts(record))));
+    }
+    var compared = new ArrayList<SymmetryTerm>();
+    ValueType.of(record).parts(record).forEach(it -> compared.add(term(it)));
+    var term = SymmetryTerm.sequence(type, compared);
+    return term.mentions() == 0 ? SymmetryTerm.constant(record.hashCode()) : term;
   }
 
   private static List<SymmetryTerm> terms(Collection<?> values) {
@@ -160,7 +175,7 @@ final class AddressRenaming {
         yield sorted;
       }
       case Set<?> it ->
-          Details.isShuffled(it) ? Set.copyOf(elements) : new LinkedHashSet<>(elements);
+          hasOwnOrder(it) ? new LinkedHashSet<>(elements) : CanonicalSet.copyOf(elements);
       case ArrayList<?> it -> elements;
       case LinkedList<?> it -> new LinkedList<>(elements);
       case ArrayDeque<?> it -> new ArrayDeque<>(elements);
@@ -181,14 +196,19 @@ final class AddressRenaming {
     for (int i = 0; i < model.size(); i++) {
       map.put(parts.get(i), parts.get(model.size() + i));
     }
-    return Details.isShuffled(model) ? Map.copyOf(map) : map;
+    return hasOwnOrder(model) ? map : CanonicalMap.copyOf(map);
+  }
+
+  private static boolean hasOwnOrder(Object collection) {
+    return Objects.requireNonNull(ValueType.of(collection).container()).hasOwnOrder();
   }
 
   /// Returns a value that cannot be rebuilt, unless it is seen to hold an address.
   private static Object requireNoAddress(Object value) {
     var type = ValueType.of(value);
     boolean holdsAddress = DECLARES_ADDRESS.get(value.getClass());
-    if (!type.byIdentity()) { // the fields of any other object may form a cycle
+    if (!type.byIdentity()
+        || value instanceof Object[]) { // the fields of any other object may form a cycle
       for (var part : type.parts(value)) {
         holdsAddress |= term(part).mentions() != 0;
       }

@@ -73,19 +73,6 @@ public final class ComparedFields {
         : fields.stream().filter(it -> search.read.contains(it.getName())).toList();
   }
 
-  /// Whether the hand-written `equals` of `type` itself reads a field, and not only a helper.
-  static boolean readsDirectly(Class<?> type, Field field) {
-    var owner = method(type, "equals", Object.class).getDeclaringClass();
-    var search = new ComparedFields();
-    var read =
-        new MemberUses.Use(
-            "equals", /* isField= */ true, ClassFiles.internalName(owner), field.getName());
-    return isHandWritten(type)
-        && field.getDeclaringClass() == owner
-        && search.load(owner)
-        && search.uses.contains(read);
-  }
-
   /// Adds the methods of a class, and returns whether its class file could be read.
   private boolean load(Class<?> type) {
     classes.add(ClassFiles.internalName(type));

@@ -1,5 +1,7 @@
 package tern.engine.reflect;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Spliterator;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -63,6 +66,22 @@ public final class Container {
               + "|kotlin\\.collections\\.Empty.*"
               + "|com\\.google\\.protobuf\\.MessageLite");
 
+  /// Matches the libraries' hash collections, and the classes inside them.
+  private static final Pattern HASHED =
+      Pattern.compile(
+          ".*\\.(Concurrent|Identity|Weak)?Hash(Set|Map|table|Multi\\w+|BasedTable)(\\$.*)?"
+              + "|java\\.util\\.Properties"
+              + "|com\\.google\\.common\\.collect\\.ArrayListMultimap"
+              + "|scala\\.collection\\.immutable\\.(Set|Map)\\$.*");
+
+  private static final ClassValue<Boolean> IS_HASHED =
+      PerClass.of(type -> HASHED.matcher(type.getName()).matches());
+
+  /// Matches the sequences that compute their elements on demand, and so may be endless.
+  private static final Pattern LAZY =
+      Pattern.compile(
+          "(io\\.vavr\\.collection|scala\\.collection\\.immutable)\\.(Stream|LazyList).*");
+
   /// The public methods that return what decides the order, or the result of a change.
   private static final List<String> SETTINGS =
       List.of("comparator", "keyComparator", "valueComparator", "ordering", "getContainerType");
@@ -96,7 +115,8 @@ public final class Container {
   private final Function<Object, Iterable<?>> lister;
   private final boolean isTrusted;
   private final boolean isImmutable;
-  private final boolean isShuffled;
+  private final boolean isLazy;
+  private final boolean hasNoOwnOrder;
 
   /// Whether the class is one of the JDK's views, which hide the comparator of their set.
   private final boolean isView;
@@ -115,9 +135,12 @@ public final class Container {
     this.family = family;
     this.equality = row.equality;
     this.lister = row.lister.apply(family);
-    this.isTrusted = TRUSTED.matcher(isJdkFamily ? name : row.supertype).matches();
-    this.isImmutable = Stream.of(name, row.supertype).anyMatch(IMMUTABLE.asMatchPredicate());
-    this.isShuffled = name.startsWith("java.util.ImmutableCollections$");
+    boolean isCanonical = type == CanonicalSet.class || type == CanonicalMap.class;
+    this.isTrusted = isCanonical || TRUSTED.matcher(isJdkFamily ? name : row.supertype).matches();
+    this.isImmutable =
+        isCanonical || Stream.of(name, row.supertype).anyMatch(IMMUTABLE.asMatchPredicate());
+    this.isLazy = LAZY.matcher(name).matches();
+    this.hasNoOwnOrder = isCanonical || name.startsWith("java.util.ImmutableCollections$");
     this.isView = name.startsWith("java.util.Collections$");
     this.classMatters = isVavr(family) && equality != Equality.SEQUENCE;
     this.settings = SETTINGS.stream().flatMap(it -> publicMethod(type, it).stream()).toList();
@@ -171,10 +194,26 @@ public final class Container {
     return isImmutable;
   }
 
-  /// Whether equal instances may have different orders, on which a protocol may rely. The order of
-  /// `Set.of` and `Map.of` differs between JVMs, so none may.
+  /// Whether equal instances may have different orders, which a search must test. The order of
+  /// `Set.of` and `Map.of` differs between JVMs anyway, and that of `Copy` follows from the parts.
   public boolean hasOwnOrder() {
-    return !isShuffled && (equality != Equality.SEQUENCE || !isTrusted);
+    return !hasNoOwnOrder && (equality != Equality.SEQUENCE || !isTrusted);
+  }
+
+  /// Whether an instance is a hash collection or a view of one, and so promises no order.
+  boolean isHashed(Object container) {
+    var source =
+        isView && keys(container) instanceof Collection<?> it ? it.spliterator() : container;
+    return isTrusted && IS_HASHED.get(source.getClass());
+  }
+
+  private static Object keys(Object container) {
+    return container instanceof Map<?, ?> map ? map.keySet() : container;
+  }
+
+  /// Whether an instance computes its parts on demand, and so may be endless.
+  public boolean isLazy() {
+    return isLazy;
   }
 
   /// Returns the parts of an instance in its own order. Those of a map are pairs.
@@ -212,8 +251,11 @@ public final class Container {
   /// Returns what an instance holds beside its parts, such as its comparator, or null for nothing.
   public @Nullable Object settings(Object container) {
     if (isView) {
-      var keys = container instanceof Map<?, ?> map ? map.keySet() : container;
-      return keys instanceof Collection<?> it ? identity(comparatorOf(it.spliterator())) : null;
+      return keys(container) instanceof Collection<?> it
+          ? identity(comparatorOf(it.spliterator()))
+          : null;
+    } else if (container instanceof Properties properties) {
+      return defaultsOf(properties);
     }
     Object found = classMatters ? container.getClass() : null;
     for (var method : settings) {
@@ -223,6 +265,13 @@ public final class Container {
       }
     }
     return found;
+  }
+
+  private static @Nullable Object defaultsOf(Properties properties) {
+    var defaults = (Properties) properties.clone();
+    defaults.clear();
+    var names = defaults.stringPropertyNames();
+    return names.isEmpty() ? null : names.stream().collect(toMap(it -> it, defaults::getProperty));
   }
 
   private static @Nullable Object comparatorOf(Spliterator<?> elements) {

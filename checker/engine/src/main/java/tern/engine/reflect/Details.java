@@ -13,12 +13,15 @@ import tern.engine.reflect.ValueType.Kind;
 
 /// Collects the details of a user's value that its `equals` may overlook: the order and the
 /// settings of each [Container], and the class and fields of each object with a hand-written
-/// `equals`. Equal values with different details are *distinguishable*. The order of `Set.of` and
-/// `Map.of` is no detail, as it differs between JVMs anyway.
+/// `equals`. Equal values with different details are *distinguishable*. Some containers have [no
+/// order of their own][Container#hasOwnOrder].
 public final class Details {
   private static final ClassValue<Layout> LAYOUTS = PerClass.of(Layout::of);
 
   private final List<Detail> found = new ArrayList<>(0);
+
+  /// Whether the order of a [hash collection][Container#isHashed] counts.
+  private final boolean readsHashOrder;
 
   /// The number of objects of ordinary classes that have been read.
   private int objectsRead;
@@ -35,30 +38,33 @@ public final class Details {
 
   /// The places in the instances of a class that may hold details.
   ///
-  /// @param fields all fields except a cached hash and the constants that `equals` reads
+  /// @param fields all fields and captured variables, except a hash that is computed lazily
+  /// @param ignored those of them that `equals` does not read, except a hash
   @SuppressWarnings("ArrayRecordComponent") // layouts are never compared
   private record Layout(
-      ValueType type, Immutability immutability, FieldReader[] fields, boolean hasOwnEquals) {
+      ValueType type,
+      Immutability immutability,
+      FieldReader[] fields,
+      List<Field> ignored,
+      boolean hasOwnEquals) {
     static Layout of(Class<?> owner) {
       var type = ValueType.ofClass(owner);
       var container = type.container();
       boolean ofLibrary = container != null && container.isTrusted();
-      var fields =
-          (ofLibrary ? Stream.<Field>empty() : InstanceFields.all(owner))
-              .filter(
-                  it -> owner.isRecord() || !InstanceFields.isCachedHash(it) || isFinalObject(it))
-              .filter(it ->
-                  !Immutability.isConstantType(it.getType())
-                      || !ComparedFields.readsDirectly(owner, it));
+      var fields = ofLibrary ? List.<Field>of() : InstanceFields.withCaptured(owner);
+      var compared = ComparedFields.of(owner, fields);
+      var ignored =
+          fields.stream().filter(it -> !compared.contains(it) && !InstanceFields.isCachedHash(it));
       boolean hasOwnEquals =
           !type.comparesFields()
               && (type.kind() == Kind.OBJECT || type.kind() == Kind.RECORD)
               && ComparedFields.isHandWritten(owner);
-      return new Layout(type, Immutability.ofClass(owner), FieldReader.of(fields), hasOwnEquals);
-    }
-
-    private static boolean isFinalObject(Field field) {
-      return Modifier.isFinal(field.getModifiers()) && !field.getType().isPrimitive();
+      return new Layout(
+          type,
+          Immutability.ofClass(owner),
+          FieldReader.of(fields.stream()),
+          ignored.toList(),
+          hasOwnEquals);
     }
 
     /// Whether the class has fields that can be read, but no `equals` to compare them.
@@ -67,18 +73,23 @@ public final class Details {
     }
   }
 
-  private Details() {}
+  private Details(boolean readsHashOrder) {
+    this.readsHashOrder = readsHashOrder;
+  }
 
   /// Returns the details of a value. Most values have none.
   public static Set<Detail> of(@Nullable Object value) {
-    var all = listed(value);
-    return all.isEmpty() ? Set.of() : Set.copyOf(all);
+    return new Details(/* readsHashOrder= */ true).collect(value);
   }
 
-  private static List<Detail> listed(@Nullable Object value) {
-    var details = new Details();
-    details.read(value, Detail.NO_FIELD, /* isCompared= */ true);
-    return details.found;
+  /// Returns the details on which a protocol may rely: all but the order of a hash collection.
+  public static Set<Detail> promised(Object value) {
+    return new Details(/* readsHashOrder= */ false).collect(value);
+  }
+
+  private Set<Detail> collect(@Nullable Object value) {
+    read(value, Detail.NO_FIELD, /* isCompared= */ true);
+    return found.isEmpty() ? Set.of() : Set.copyOf(found);
   }
 
   /// Returns a key for a value, by which distinguishable values are not equal.
@@ -110,12 +121,6 @@ public final class Details {
   /// sorted set compares the elements with its comparator.
   public static boolean areEqual(Object a, Object b) {
     return a.equals(b) && a.hashCode() == b.hashCode();
-  }
-
-  /// Whether a collection is one whose order is no detail.
-  public static boolean isShuffled(Object collection) {
-    var container = ValueType.of(collection).container();
-    return container != null && !container.hasOwnOrder();
   }
 
   /// Like [Stream#distinct], but keeps values that are equal but distinguishable.
@@ -180,7 +185,7 @@ public final class Details {
       }
       boolean isRead = layout.type.fields().contains(it.field());
       if (it.isOfUser() && !isDescribedByItsFields(part)) {
-        found.add(new Detail(it.name(), /* isIgnored= */ !isRead, arraysAsLists(part)));
+        found.add(new Detail(it.name(), layout.ignored.contains(it.field()), arraysAsLists(part)));
       }
       boolean isAtom = part != null && ValueType.isAtom(part);
       boolean isContent = !isAtom && isRead;
@@ -235,7 +240,8 @@ public final class Details {
       }
     }
     if (container.hasOwnOrder()
-        && order.size() > (container.equality() == Container.Equality.OWN ? 0 : 1)) {
+        && order.size() > (container.equality() == Container.Equality.OWN ? 0 : 1)
+        && (readsHashOrder || !container.isHashed(value))) {
       found.add(new Detail(field, /* isIgnored= */ false, order));
     }
   }

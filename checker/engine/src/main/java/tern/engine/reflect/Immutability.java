@@ -20,8 +20,10 @@ public final class Immutability {
   private static final Set<Class<?>> ATOMS =
       Set.of(Integer.class, String.class, Boolean.class, Long.class, Character.class);
   private static final Class<?>[] COMMON_CONTAINERS =
-      Stream.of(Set.of(), Map.of(), List.of(), Set.of(0), List.of(0), Map.of(0, 0))
-          .map(Object::getClass)
+      Stream.concat(
+              Stream.of(CanonicalSet.class, CanonicalMap.class),
+              Stream.of(Set.of(), Map.of(), List.of(), Set.of(0), List.of(0), Map.of(0, 0))
+                  .map(Object::getClass))
           .toArray(Class<?>[]::new);
 
   private final Kind kind;

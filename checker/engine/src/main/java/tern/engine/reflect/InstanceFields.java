@@ -10,7 +10,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Selects and reads the fields of a user's class. A `transient` field is a cache, and is ignored.
+/// Selects and reads the fields of a user's class. A `transient` field is ignored, as no step or
+/// property may read it.
 public final class InstanceFields {
   /// The number of objects of ordinary classes whose fields are read within one value. It bounds
   /// the time and the stack for a value that refers to a large shared structure.
@@ -26,6 +27,15 @@ public final class InstanceFields {
   /// Returns all fields that can be read, including inherited ones.
   static Stream<Field> all(Class<?> type) {
     return lineage(type).flatMap(InstanceFields::declared);
+  }
+
+  /// Returns [#all] fields and the captured variables, except a hash that is computed lazily.
+  static List<Field> withCaptured(Class<?> type) {
+    var captured =
+        instanceFields(type).filter(it -> it.getName().startsWith("val$") && it.trySetAccessible());
+    return Stream.concat(all(type), captured)
+        .filter(it -> !isCachedHash(it) || Modifier.isFinal(it.getModifiers()))
+        .toList();
   }
 
   /// Returns the fields that hold an instance's content. With a hand-written `equals`, these are

@@ -54,11 +54,14 @@ public record Structure(
     var kind = Immutability.isConstantType(type) ? Kind.SIMPLE : isWhole ? Kind.PARTS : Kind.OTHER;
     boolean hasOwnEquals =
         container != null ? container.equality() == Equality.OWN : !it.comparesFields();
+    // A final field that has the name of a hash may hold anything.
+    var fields =
+        container == null && !it.comparesFields() ? InstanceFields.withCaptured(type) : it.fields();
     return new Structure(
         type,
         kind,
         container,
-        FieldReader.of(it.fields().stream().filter(_ -> kind == Kind.PARTS)),
+        FieldReader.of(fields.stream().filter(_ -> kind == Kind.PARTS)),
         FAMILY.get(container != null ? container.family() : type),
         keepsParts,
         it.ignoresOrder() && !hasOwnEquals,

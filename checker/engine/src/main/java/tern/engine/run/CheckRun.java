@@ -13,6 +13,7 @@ import tern.engine.explore.Explorer;
 import tern.engine.explore.StateGraph;
 import tern.engine.system.Fallible;
 import tern.engine.system.Guard;
+import tern.engine.system.Unreadable;
 import tern.engine.usercode.Watchdog;
 import tern.engine.warn.IgnoredDeclarations;
 import tern.engine.warn.PurityCheck;
@@ -41,6 +42,10 @@ public final class CheckRun<S, E> implements ExploreProgress {
 
   /// Returns the result, even if a limit has stopped the search.
   public Result<S, E> until(EarlyStop stop) {
+    return Unreadable.refusingDeepValues(() -> search(stop));
+  }
+
+  private Result<S, E> search(EarlyStop stop) {
     plan.requireKnownSkips();
     var watchdog = new Watchdog(plan.limits.time());
     if (Guard.runsUserCode(plan.system())) {

@@ -103,6 +103,7 @@ final class ResultBuilder<S, E> {
       probe(() -> VacuousPasses.ofHiddenDeadlock(system, checked, graph));
     }
     addOmitted();
+    graph.equalValuesDoubt().filter(_ -> graph.complete()).ifPresent(warnings::add);
     warnings.addAll(VacuousPasses.ofNetwork(system));
     if (!violations.isEmpty()) {
       probe(() -> plan.fields.change().map(Throwable::getMessage).stream().toList());

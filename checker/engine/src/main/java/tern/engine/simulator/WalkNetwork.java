@@ -182,7 +182,7 @@ final class WalkNetwork<M> implements SimulatedNetwork<M> {
       throw new InvalidProtocolException(
           "a message of the kind %s changed in flight, which a real network would not show"
               .formatted(OneLine.name(packet.kind())),
-          "send a copy, let the receiver change only a copy, and mark a cache as transient");
+          "send a copy, let the receiver change only a copy, and mark a field as transient if no step or property reads it");
     }
     simulator.declared.noteReceived(packet.message());
     recordFate(packet, Fate.DELIVERED);

@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
 import tern.checker.engine.NodeSystem;
 import tern.engine.reflect.Details;
+import tern.engine.reflect.JavaValueOrder;
 import tern.engine.usercode.Watchdog;
 
 /// The operations on the contents of each kind of channel. Contents are unmodifiable lists in a
@@ -83,7 +85,14 @@ public record Channels<T>(Function<T, ?> message) {
     int order = Integer.compare(sender(link, a), sender(link, b));
     return order != 0 || link.kind() == Link.Kind.FIFO
         ? order
-        : JavaValueOrder.compare(message.apply(a), message.apply(b));
+        : JavaValueOrder.compare(message.apply(a), message.apply(b), Channels::refuseTie);
+  }
+
+  private static void refuseTie(Object part) {
+    throw new InvalidProtocolException(
+        "two messages in an unordered channel cannot be sorted, as they differ only inside a "
+            + part.getClass().getName(),
+        "use records, enums, lists and sets in messages");
   }
 
   private int sender(Link link, T entry) {

@@ -111,7 +111,7 @@ public final class MutationFingerprint {
   public static InvalidProtocolException changed(String mistake) {
     return new InvalidProtocolException(
         mistake,
-        "change only a copy, before it goes into a step, or mark a field that is only a cache as transient");
+        "change only a copy, before it goes into a step, or mark a field as transient if no step or property reads it");
   }
 
   private long hash(@Nullable Object value) {
@@ -127,6 +127,9 @@ public final class MutationFingerprint {
     var type = ValueType.of(value);
     if (scope == Scope.DATA && isReference(type, value)) {
       return type.hashCode();
+    }
+    if (scope == Scope.FIELDS_AND_CAPTURED_VARIABLES && isLazy(type)) { // it can only be replaced
+      return System.identityHashCode(value);
     }
     flags |= type.byIdentity() ? BY_IDENTITY : 0;
     return switch (type.kind()) {
@@ -167,6 +170,11 @@ public final class MutationFingerprint {
       return HashMixer.mix(bytes.remaining(), first.hashCode());
     }
     return type.byIdentity() ? value.toString().hashCode() : value.hashCode();
+  }
+
+  private static boolean isLazy(ValueType type) {
+    var container = type.container();
+    return container != null && container.isLazy();
   }
 
   private static boolean isReference(ValueType type, Object value) {

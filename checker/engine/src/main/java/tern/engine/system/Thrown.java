@@ -38,13 +38,14 @@ public record Thrown(String property, Throwable exception, String origin) {
   }
 
   /// Whether an exception from a user's code is a violation. It is not if the protocol is invalid
-  /// or too large, if a class cannot be loaded, or if the JVM has run out of memory.
+  /// or too large, if a value is nested too deeply, if a class cannot be loaded, or if the JVM has
+  /// run out of memory.
   public static boolean isViolation(Throwable e) {
     return switch (e) {
       case InvalidProtocolException _ -> false;
       case ClosedPackageException _ -> false;
       case TooLargeException _ -> false;
-      case StackOverflowError _ -> true;
+      case StackOverflowError overflow -> !ThrowSite.isOfDeepValue(overflow);
       case ExceptionInInitializerError _ -> true;
       case LinkageError _ -> e.getCause() instanceof ExceptionInInitializerError;
       default -> !(e instanceof VirtualMachineError);

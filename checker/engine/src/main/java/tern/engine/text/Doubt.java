@@ -12,6 +12,8 @@ public enum Doubt {
   ONLY_LIVENESS,
   /// Two replays of the same steps differed.
   NONDETERMINISM,
+  /// Equal values differ in a way that a protocol may read, and have too many variants to test.
+  EQUAL_VALUES,
   /// A faulty network has left out some orders of messages that its number of faults allows.
   REORDERING,
   /// Simulated code has used a real thread.

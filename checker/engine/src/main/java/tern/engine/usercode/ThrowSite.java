@@ -37,6 +37,9 @@ public final class ThrowSite {
   private static final int MAX_CAUSES = 10;
   private static final int MAX_FRAMES = 4;
 
+  /// The number of innermost frames of an overflow that may belong to a call from the recursion.
+  private static final int FRAMES_BEYOND_RECURSION = 200;
+
   private ThrowSite() {}
 
   /// Returns an exception's origin as the end of a violation's name, such as ` at Server.java:25`.
@@ -82,6 +85,19 @@ public final class ThrowSite {
       }
     }
     return List.copyOf(frames);
+  }
+
+  /// Whether a stack has overflowed because a value is nested too deeply: the recursion is Tern's
+  /// own, or that of `equals` or `hashCode`.
+  public static boolean isOfDeepValue(StackOverflowError e) {
+    var seen = new HashSet<StackTraceElement>();
+    var outer = Stream.of(e.getStackTrace()).skip(FRAMES_BEYOND_RECURSION);
+    var repeated = outsideLibraries(outer.filter(it -> !seen.add(it))).toList();
+    return !repeated.isEmpty()
+        && repeated.stream()
+            .allMatch(it ->
+                it.getClassName().startsWith("tern.engine.")
+                    || it.getMethodName().matches("equals|hashCode"));
   }
 
   /// Leaves out repeated frames and those of libraries.

@@ -43,7 +43,7 @@ public final class FieldWatch {
         .map(it ->
             new InvalidProtocolException(
                 it.name + " has changed a field or a captured variable, which no state records",
-                "keep that value in the state, or in a transient field if no step depends on it"));
+                "keep that value in the state, or in a transient field if no step or property reads it"));
   }
 
   /// Throws if there is a [#change]. A search calls this before it says that it has found nothing.

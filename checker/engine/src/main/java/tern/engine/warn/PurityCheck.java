@@ -21,6 +21,7 @@ import tern.engine.system.Channels;
 import tern.engine.system.CurrentViolations;
 import tern.engine.system.Guard;
 import tern.engine.system.Mistakes;
+import tern.engine.system.Unreadable;
 import tern.engine.usercode.Watchdog;
 import tern.harness.StateMachine;
 import tern.harness.Unreliable;
@@ -57,7 +58,7 @@ public final class PurityCheck {
           watch.set(begun);
         };
     // The search meets a call that hangs again, and has a time limit with which to judge it.
-    if (!Watchdog.attempt(trial)) {
+    if (!Unreadable.refusingDeepValues(() -> Watchdog.attempt(trial))) {
       HANGING.add(protocol);
     }
     return watch.get();

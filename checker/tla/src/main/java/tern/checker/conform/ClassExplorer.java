@@ -14,6 +14,7 @@ import tern.checker.tlc.TlcException;
 import tern.checker.tlc.Verdict;
 import tern.checker.value.Value;
 import tern.engine.explore.Limits;
+import tern.engine.text.Warning;
 import tern.harness.Property;
 import tern.tla.load.SpecEvaluator;
 import tern.tla.wire.Fault;
@@ -43,12 +44,14 @@ final class ClassExplorer<S, E> implements GraphListener {
   /// @param finding the details of the mismatch; null unless the outcome is a difference
   /// @param notes the notes on the protocol's side of the comparison
   /// @param warnings the warnings about the protocol
+  /// @param doubts the doubts about the protocol's side of the comparison
   /// @param outline what the spec defines; nothing if TLC was stopped before it had read the spec
   record Result<S, E>(
       Outcome outcome,
       @Nullable Finding<S, E> finding,
       List<String> notes,
       List<String> warnings,
+      List<Warning> doubts,
       SpecOutline outline) {}
 
   /// Creates a listener.
@@ -134,6 +137,7 @@ final class ClassExplorer<S, E> implements GraphListener {
           /* finding= */ null,
           /* notes= */ List.of(),
           /* warnings= */ List.of(),
+          /* doubts= */ List.of(),
           outline);
     }
     List<String> warnings = List.of();
@@ -141,12 +145,17 @@ final class ClassExplorer<S, E> implements GraphListener {
     if (conformance().isEqual(verdict)) {
       warnings = side().warnings(conformance()::isCompared);
       side()
-          .compareEqualStates(conformance()::isCompared, limits.get())
+          .compareAllEqualStates(conformance()::isCompared, limits.get())
           .ifPresent(conformance()::record);
     }
     var outcome = conformance().outcome(verdict, this::actionCounts);
     return new Result<>(
-        outcome, conformance().firstFinding(verdict), side().notes(), warnings, outline);
+        outcome,
+        conformance().firstFinding(verdict),
+        side().notes(),
+        warnings,
+        side().doubts(),
+        outline);
   }
 
   private SortedMap<String, Long> actionCounts() {

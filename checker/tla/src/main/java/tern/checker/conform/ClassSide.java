@@ -24,6 +24,7 @@ import tern.engine.explore.Limits;
 import tern.engine.explore.MergeCheck;
 import tern.engine.system.PropertyGuard;
 import tern.engine.system.Question;
+import tern.engine.text.Warning;
 import tern.harness.Property;
 import tern.tla.load.SpecEvaluator;
 import tern.tla.wire.Fault;
@@ -46,6 +47,7 @@ final class ClassSide<S, E> implements AllowedDifferences {
   private final @Nullable SpecEvaluator unconstrained;
 
   private OptionalInt equalStatesSample = OptionalInt.empty();
+  private Optional<Warning> equalValuesDoubt = Optional.empty();
 
   /// Begins with the initial states.
   ///
@@ -126,7 +128,21 @@ final class ClassSide<S, E> implements AllowedDifferences {
 
   /// Returns a mismatch in a state that equals one of the `compared` ones, but is distinguishable.
   Optional<Finding<S, E>> compareEqualStates(IntPredicate compared, Limits limits) {
-    var check = search.checkMerges(compared, limits);
+    return mismatch(search.checkMerges(compared, /* isSample= */ true, limits));
+  }
+
+  /// Like [#compareEqualStates], which takes a sample, but tests all that a protocol may read.
+  Optional<Finding<S, E>> compareAllEqualStates(IntPredicate compared, Limits limits) {
+    return mismatch(search.checkMerges(compared, /* isSample= */ false, limits));
+  }
+
+  /// Returns the doubts about the protocol's side of the comparison.
+  List<Warning> doubts() {
+    return equalValuesDoubt.stream().toList();
+  }
+
+  private Optional<Finding<S, E>> mismatch(Optional<MergeCheck<S, E>> check) {
+    equalValuesDoubt = check.flatMap(it -> it.doubt(/* isWhole= */ true));
     check.ifPresent(it -> equalStatesSample = it.sampleSize(/* isWhole= */ true));
     return check.flatMap(MergeCheck::witness).map(comparer::compareDistinguishable);
   }

@@ -176,6 +176,7 @@ public final class SpecComparison<S, E> {
     var doubts =
         new Judgement(/* isViolated= */ false, further, skips)
             .with(runs.remarks().warnings())
+            .with(compared.doubts())
             .doubts();
     var scope =
         new ScopeFinder(protocol, module, parsed, config, compared.outline())

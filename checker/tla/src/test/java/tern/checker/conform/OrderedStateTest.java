@@ -80,6 +80,50 @@ final class OrderedStateTest {
     return SameGraph.require(new Waiters(LinkedHashSet.empty(), first, fresh), module);
   }
 
+  /// A state whose `equals` ignores a counter.
+  record Counted(boolean idle, int calls) {
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Counted it && idle == it.idle;
+    }
+
+    @Override
+    public int hashCode() {
+      return Boolean.hashCode(idle);
+    }
+  }
+
+  private record Counting() implements StateMachine<Counted, String> {
+    @Override
+    public Counted initial() {
+      return new Counted(true, 0);
+    }
+
+    @Override
+    public List<Step<Counted, String>> steps(Counted state) {
+      return List.of(new Step<>("Call", new Counted(true, state.calls + 1)));
+    }
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aComparisonWithTooManyEqualStatesIsNotDecided() throws IOException {
+    var spec =
+        """
+        ---- MODULE Calls ----
+        VARIABLE idle
+        Init == idle = TRUE
+        Call == idle' = idle
+        Next == Call
+        Spec == Init /\\ [][Next]_idle
+        ====
+        """;
+    var module = Files.writeString(directory.resolve("Calls.tla"), spec);
+    var same = SameGraph.of(new Counting(), module);
+    var text = assertThrows(AssertionError.class, same::require).toString();
+    assertTrue(text.contains("Counted.calls") && text.contains("equal-values"), text);
+  }
+
   @Test
   void aClassThatReadsTheOrderDiffersFromASpecWithSets() {
     var text = assertThrows(AssertionError.class, () -> compare(Set::head, false)).toString();

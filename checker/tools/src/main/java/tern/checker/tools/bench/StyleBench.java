@@ -28,7 +28,7 @@ public final class StyleBench {
     var paxos = new StyledPaxos(Style.valueOf(args[0]), Integer.parseInt(args[1]));
     System.out.println(
         args[2].equals(CHECK)
-            ? Check.of(paxos).threads(1).requireHolds().states()
+            ? Check.of(paxos).skip("equal-values").threads(1).requireHolds().states()
             : plainSearch(paxos));
   }
 

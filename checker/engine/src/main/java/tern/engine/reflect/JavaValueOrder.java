@@ -1,28 +1,37 @@
-package tern.engine.system;
+package tern.engine.reflect;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import tern.checker.engine.InvalidProtocolException;
-import tern.engine.reflect.ValueType;
 
-/// A total order on a user's values that is the same in every JVM: by type, and then part by part.
-/// Only equal values have the same position.
-final class JavaValueOrder {
+/// An order on a user's values that is the same in every JVM: by type, and then part by part. Only
+/// equal values have the same position, and those that differ only in identity.
+public final class JavaValueOrder {
   private JavaValueOrder() {}
 
-  /// Compares two values. Throws an [InvalidProtocolException] if they differ only in identity.
   static int compare(@Nullable Object a, @Nullable Object b) {
+    return compare(a, b, _ -> {});
+  }
+
+  /// Compares two values.
+  ///
+  /// @param onTie receives each part of `a` that differs from that of `b` only in identity
+  @SuppressWarnings("unchecked") // both values are of one class
+  public static int compare(@Nullable Object a, @Nullable Object b, Consumer<Object> onTie) {
     if (a == null || b == null) {
       return Boolean.compare(a != null, b != null);
+    }
+    if (a.getClass() == b.getClass() && ValueType.isAtom(a)) {
+      return ((Comparable<Object>) a).compareTo(b);
     }
     if (a.equals(b)) {
       return 0;
     }
-    int order = typeName(a).compareTo(typeName(b));
+    int order = a.getClass() == b.getClass() ? 0 : typeName(a).compareTo(typeName(b));
     if (order == 0) {
-      order = compareParts(a, b);
+      order = compareParts(a, b, onTie);
     }
     if (order == 0) {
       order = ownText(a).compareTo(ownText(b));
@@ -31,10 +40,7 @@ final class JavaValueOrder {
       order = Integer.compare(a.hashCode(), b.hashCode());
     }
     if (order == 0) {
-      throw new InvalidProtocolException(
-          "two messages in an unordered channel cannot be sorted, as they differ only inside a "
-              + a.getClass().getName(),
-          "use records, enums, lists and sets in messages");
+      onTie.accept(a);
     }
     return order;
   }
@@ -51,22 +57,22 @@ final class JavaValueOrder {
     return type.isHidden() ? "" : type.getName();
   }
 
-  @SuppressWarnings("unchecked") // both values are of one class
-  private static int compareParts(Object a, Object b) {
-    if (ValueType.isAtom(a)) {
+  @SuppressWarnings("unchecked") // both values are of one type
+  private static int compareParts(Object a, Object b, Consumer<Object> onTie) {
+    if (a instanceof Enum<?>) { // constants with bodies have different classes
       return ((Comparable<Object>) a).compareTo(b);
     }
-    return Arrays.compare(parts(a), parts(b), JavaValueOrder::compare);
+    return Arrays.compare(parts(a, onTie), parts(b, onTie), (x, y) -> compare(x, y, onTie));
   }
 
-  private static @Nullable Object[] parts(Object value) {
+  private static @Nullable Object[] parts(Object value, Consumer<Object> onTie) {
     var type = ValueType.of(value);
     var parts = new ArrayList<@Nullable Object>();
     if (!type.byIdentity() || type.fields().isEmpty()) { // other fields may form a cycle
       type.parts(value).forEach(parts::add);
     }
     if (type.ignoresOrder()) {
-      parts.sort(JavaValueOrder::compare);
+      parts.sort((x, y) -> compare(x, y, onTie));
     }
     return parts.toArray();
   }

@@ -1,4 +1,4 @@
-package tern.engine.system;
+package tern.engine.reflect;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
