@@ -273,7 +273,7 @@ public record CephBinding(
   ///
   /// @param unfair the sources of steps that get no weak fairness, in addition to any that the
   ///   file's `SPECIFICATION` leaves out
-  public LivenessReport liveness(Set<FairSource> unfair, Deadline deadline) {
+  public Optional<LivenessReport> liveness(Set<FairSource> unfair, Deadline deadline) {
     var all = new TreeSet<>(unfair);
     if (file.properties().behaviours() instanceof Config.Behaviours.Specification(var formula)) {
       all.addAll(FairSource.droppedBy(formula));
@@ -282,9 +282,7 @@ public record CephBinding(
     try (var progress = new StatusLine()) {
       return new LivenessRun(
               all, deadline, threads, line -> progress.show(() -> name() + ": " + line.get()))
-          .of(name(), model, established())
-          .orElseThrow(
-              () -> new UserError(name() + " ran out of time; raise the limit with --time"));
+          .of(name(), model, established());
     }
   }
 

@@ -85,7 +85,7 @@ final class ComparisonEdgesTest {
     var endless = "ASSUME \\A a, b, c \\in 1..10000 : a + b + c > 0";
     System.setProperty("tern.patience", "500");
     try {
-      assertOutcome(2, "the comparison reached a limit", endless, "conform", "--time", "2s");
+      assertOutcome(2, "\"result\":\"not decided\"", endless, "conform", "--time", "2s", "--json");
     } finally {
       System.clearProperty("tern.patience");
     }

@@ -53,6 +53,14 @@ final class NotDecidedTest {
     assertEquals(name, json.at("/skipped/0").asString());
   }
 
+  @ParameterizedTest
+  @CsvSource({"liveness two-phase-commit --set managers=6"})
+  void aLimitHasItsJson(String command) {
+    var json = JsonMapper.shared().readTree(tern(2, command + " --time 0s --json").out());
+    assertEquals("not decided", json.path("result").asString());
+    assertFalse(json.path("warnings").isEmpty(), json::toString);
+  }
+
   private void writeModel(String name, String specification, String entry, String definition)
       throws IOException {
     Files.writeString(

@@ -60,7 +60,7 @@ final class ClassConformance {
   Compared run(TlcJar tlc, Duration time) {
     var result = compare(tlc, new Limits(binding.limits().states(), time, binding.limits().heap()));
     if (result.outcome() instanceof Outcome.Unfinished(int states)) {
-      throw new UserError(
+      throw new UserError.LimitReached(
           Text.format(
               "%s: the comparison reached a limit after %,d equal states; raise it with --time, or %s",
               binding.name(), states, comparison.adviceOnLimit()));

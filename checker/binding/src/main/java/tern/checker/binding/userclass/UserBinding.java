@@ -131,7 +131,7 @@ public abstract sealed class UserBinding implements Binding<Object, Object, Obje
     return new ClassPredicate(this, text).onStates();
   }
 
-  /// Checks the liveness properties; throws a [UserError] if a limit is reached.
+  /// Checks the liveness properties; throws a [UserError] if there are none.
   public CommandResult liveness(Limits limits, Skips skips) {
     if (livenessProperties().findAny().isEmpty()) {
       throw new UserError(
@@ -140,7 +140,6 @@ public abstract sealed class UserBinding implements Binding<Object, Object, Obje
     try (var progress = new StatusLine()) {
       var check = trial().check().only(it -> it.kind().isLiveness()).skipping(skips).within(limits);
       var result = check.run(GoalSearch.progressLine(name, progress)::at);
-      var _ = GoalSearch.requireComplete(name, result.graph());
       return new PropertyVerdicts<>(this, result, views()::ofViolation, Optional.empty());
     }
   }

@@ -31,7 +31,7 @@ public record LivenessRun(
     void show(Supplier<String> line);
   }
 
-  /// Checks a model and returns the report, or empty if the deadline passed.
+  /// Checks a model and returns the report, or empty if time or memory ran out.
   ///
   /// @param name the model's name
   /// @param start the verdict to which the results are added

@@ -9,14 +9,18 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tern.checker.binding.Binding;
+import tern.checker.binding.report.ResultJson;
 import tern.checker.binding.userclass.ClassBinding;
 import tern.checker.binding.userclass.UserBinding;
 import tern.checker.binding.userclass.UserCodeErrors;
 import tern.checker.ceph.format.TraceFormat;
 import tern.checker.cli.command.AppliesTo.ProtocolKind;
 import tern.checker.cli.command.Topic.Heading;
+import tern.engine.text.Warning;
+import tern.engine.warn.Judgement;
 import tern.tla.UserError;
 import tern.tla.trace.TraceHeader;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /// A command that works on a [Binding], whether the user names one of Ceph's models or a class. It
 /// refuses each option that is marked with [AppliesTo] for another kind of protocol.
@@ -42,7 +46,16 @@ public abstract class BindingCommand extends Subcommand {
 
   @Override
   public Integer call() {
-    return UserCodeErrors.guard(() -> Objects.requireNonNullElse(userProtocol, ""), super::call);
+    try {
+      return UserCodeErrors.guard(() -> Objects.requireNonNullElse(userProtocol, ""), super::call);
+    } catch (UserError.LimitReached e) {
+      if (json) {
+        var limit = Warning.unfinished(String.valueOf(e.getMessage()));
+        var judgement = Judgement.decided(/* isViolated= */ false).with(List.of(limit));
+        print(ResultJson.addVerdict(JsonNodeFactory.instance.objectNode(), judgement).toString());
+      }
+      throw e;
+    }
   }
 
   /// Whether a command-line argument names a protocol for [#load] rather than one of Ceph's models.

@@ -241,7 +241,8 @@ public final class ExploreCommand extends ProtocolCommand {
     try {
       return printer.run(checkpointOptions.applyTo(check, binding, printer::note));
     } catch (OutOfMemoryError e) {
-      throw new UserError("out of memory. " + continuationHint(binding, Stop.MEMORY, limits), e);
+      throw new UserError.LimitReached(
+          "out of memory. " + continuationHint(binding, Stop.MEMORY, limits), e);
     }
   }
 

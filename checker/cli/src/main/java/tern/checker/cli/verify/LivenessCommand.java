@@ -7,10 +7,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tern.checker.binding.CommandResult;
 import tern.checker.binding.report.Deadline;
 import tern.checker.binding.userclass.UserBinding;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.CephLiveness;
+import tern.checker.ceph.UnfinishedLiveness;
 import tern.checker.ceph.liveness.FairSource;
 import tern.checker.ceph.model.Manifest.Protocol;
 import tern.checker.cli.command.AppliesTo;
@@ -91,10 +93,13 @@ public final class LivenessCommand extends BindingCommand {
     return conclude(result.judgement());
   }
 
-  private CephLiveness check(CephBinding model, Deadline deadline) {
+  private CommandResult check(CephBinding model, Deadline deadline) {
     var skips = skip.of(model);
     skips.requireKnown(List.of());
-    return new CephLiveness(model, model.liveness(new TreeSet<>(without), deadline), skips);
+    return model
+        .liveness(new TreeSet<>(without), deadline)
+        .<CommandResult>map(report -> new CephLiveness(model, report, skips))
+        .orElseGet(() -> new UnfinishedLiveness(model, deadline.isOver(), skips));
   }
 
   /// Checks several of Ceph's models, and prints a line for each.
@@ -103,7 +108,7 @@ public final class LivenessCommand extends BindingCommand {
     requireSingleClass(names);
     refuseClassOptions();
     var deadline = time.deadline();
-    var table = new LivenessTable(without, json, out(), this::note);
+    var table = new LivenessTable(without, json, out());
     return conclude(table.check(chosen(), model -> check(model, deadline)));
   }
 

@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.joining;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import tern.checker.binding.CommandResult;
 import tern.checker.binding.report.ResultJson;
@@ -15,47 +14,43 @@ import tern.checker.ceph.liveness.FairSource;
 import tern.checker.ceph.liveness.LivenessReport;
 import tern.checker.cli.html.PageHint;
 import tern.engine.warn.Judgement;
-import tern.tla.UserError;
 import tern.tla.support.FoundSoFar;
 
 /// The report of `tern liveness` on several of Ceph's models, with a line for each.
 ///
 /// @param without the kinds of step that are not weakly fair
 /// @param json whether each line is a JSON object rather than a row of a table
-/// @param note prints a line on standard error
-record LivenessTable(
-    List<FairSource> without, boolean json, PrintWriter out, Consumer<String> note) {
-  /// Checks the models in turn, and returns their joint judgement. If `checker` throws, as it does
-  /// when time runs out, the earlier models are still reported, and a violation among them decides
-  /// the result.
-  Judgement check(List<CephBinding> models, Function<CephBinding, CephLiveness> checker) {
+record LivenessTable(List<FairSource> without, boolean json, PrintWriter out) {
+  /// Checks the models in turn, and returns their joint judgement. A model that a limit has left
+  /// undecided gets a line below the table.
+  Judgement check(List<CephBinding> models, Function<CephBinding, CommandResult> checker) {
     var all = Judgement.decided(/* isViolated= */ false);
     var reports = new ArrayList<LivenessReport>();
     var violating = new ArrayList<CephBinding>();
+    var unfinished = new ArrayList<String>();
     var found = new FoundSoFar();
     try {
       for (var model : models) {
         var result = checker.apply(model);
-        var report = result.report();
         all = all.and(result.judgement());
-        reports.add(report);
         if (json) {
           print(List.of(ResultJson.addVerdict(result.json(), result.judgement()).toString()));
-        } else if (!report.holds()) {
-          found.add(CommandResult.text(report.lines()));
-          violating.add(model);
+        } else if (result instanceof CephLiveness(_, var report, _)) {
+          reports.add(report);
+          if (!report.holds()) {
+            found.add(CommandResult.text(report.lines()));
+            violating.add(model);
+          }
+        } else {
+          unfinished.addAll(result.judgement().lines());
         }
       }
-    } catch (UserError e) {
-      if (!all.isViolated()) {
-        throw e;
-      }
-      note.accept(String.valueOf(e.getMessage()));
-    } finally {
-      if (!json && !reports.isEmpty()) {
+    } finally { // a later model may be invalid
+      if (!reports.isEmpty()) {
         print(LivenessReport.table(reports));
-        violating.stream().findFirst().ifPresent(this::suggestPage);
       }
+      print(unfinished);
+      violating.stream().findFirst().ifPresent(this::suggestPage);
     }
     return all;
   }

@@ -1,26 +1,26 @@
 package tern.checker.cli.verify;
 
-import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tern.checker.binding.CommandResult;
 import tern.checker.binding.report.Deadline;
 import tern.checker.ceph.CephBinding;
 import tern.checker.ceph.CephLiveness;
+import tern.checker.ceph.UnfinishedLiveness;
 import tern.checker.ceph.liveness.FairSource;
 import tern.checker.cli.MainTest;
 import tern.checker.cli.command.ModelOptions;
 import tern.engine.warn.Skips;
-import tern.tla.UserError;
 import tools.jackson.databind.json.JsonMapper;
 
 class LivenessCommandTest {
@@ -64,9 +64,6 @@ class LivenessCommandTest {
     assertEquals(
         "tern: no model handovr, did you mean handover?\n",
         MainTest.tern("liveness", "handovr").err());
-    assertEquals(
-        "tern: handover ran out of time; raise the limit with --time\n",
-        MainTest.tern("liveness", "handover", "--time", "0s").err());
     var unknown = MainTest.tern("liveness", "handover", "--without", "chanels");
     assertEquals(2, unknown.status());
     assertTrue(
@@ -75,33 +72,40 @@ class LivenessCommandTest {
     assertEquals(1, unknown.err().lines().count());
   }
 
-  @Test
-  void runningOutOfTimeOnSeveralModelsExitsWithTwo() {
-    var outcome = MainTest.tern("liveness", "handover", "waits", "--time", "0s");
+  @ParameterizedTest
+  @ValueSource(strings = {"handover", "handover waits"})
+  void aLimitLeavesEachModelNotDecided(String models) {
+    var command = "liveness " + models + " --time 0s";
+    var limit = "handover (seed) ran out of time; raise the limit with --time";
+    var outcome = MainTest.tern(command.split(" "));
     assertEquals(2, outcome.status());
-    assertTrue(outcome.err().contains("handover ran out of time"), outcome.err());
+    assertEquals("tern: " + limit + "\n", outcome.err());
+    assertTrue(outcome.out().startsWith("Not decided: " + limit), outcome.out());
+
+    var lines =
+        MainTest.tern((command + " --json").split(" ")).out().lines().map(JSON::readTree).toList();
+    assertEquals(
+        List.of(models.split(" ")), lines.stream().map(it -> it.path("model").asString()).toList());
+    lines.forEach(it -> assertEquals("not decided", it.path("result").asString()));
   }
 
   @Test
-  void theModelsThatWereCheckedInTimeAreReported() {
+  void aViolationDecidesTheResultDespiteALimitInAnotherModel() {
     var inTime = new ModelOptions().choose("handover");
     var late = new ModelOptions().choose("waits");
-    var times = Map.of(inTime.name(), Duration.ofDays(1), late.name(), Duration.ZERO);
     var unfair = List.of(FairSource.CHANNELS);
-    Function<CephBinding, CephLiveness> checker =
+    var report = inTime.liveness(new TreeSet<>(unfair), Deadline.in(Duration.ofDays(1)));
+    Function<CephBinding, CommandResult> checker =
         model ->
-            new CephLiveness(
-                model,
-                model.liveness(
-                    new TreeSet<>(unfair), Deadline.in(requireNonNull(times.get(model.name())))),
-                Skips.NONE);
+            model.name().equals(late.name())
+                ? new UnfinishedLiveness(model, /* isOutOfTime= */ true, Skips.NONE)
+                : new CephLiveness(model, report.orElseThrow(), Skips.NONE);
     var out = new StringWriter();
-    var table = new LivenessTable(unfair, /* json= */ false, new PrintWriter(out), out::write);
+    var table = new LivenessTable(unfair, /* json= */ false, new PrintWriter(out));
 
-    assertTrue(table.check(List.of(inTime, late), checker).isViolated());
+    assertTrue(table.check(List.of(late, inTime), checker).isViolated());
 
-    assertTrue(out.toString().contains("waits ran out of time"), out.toString());
+    assertTrue(out.toString().contains("waits (seed) ran out of time"), out.toString());
     assertTrue(out.toString().contains("VIOLATED"), out.toString());
-    assertThrows(UserError.class, () -> table.check(List.of(late), checker));
   }
 }
