@@ -86,7 +86,7 @@ final class PieceSplitterTest {
     var definitions =
         """
         Set(n) == x' = n
-        Take(m) == m > 0 /\\ Set(6 \\div (m - 3))
+        Take(m) == m > 0 /\\ Set((-6) \\div (3 - m))
         Skip == Set(0)
         Next == ((\\E m \\in 1..x : Take(m)) \\/ Skip) /\\ x' # -3
         Spec == x = 0 /\\ [][Next]_x
