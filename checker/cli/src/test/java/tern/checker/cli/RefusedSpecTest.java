@@ -93,7 +93,7 @@ final class RefusedSpecTest {
   void aSpecInWhichTlcFindsNoNextStateRelationIsRefused() throws IOException {
     for (var rest : new String[] {"", "/\\ Steps(x' = 1)"}) {
       var definitions = "Steps(A) == [][A]_x\nZero == x = 0\nSpec == Zero " + rest;
-      assertHas("TLC finds no next-state relation", explore(2, definitions, "INVARIANT Zero"));
+      assertHas("TLC finds no next-state relation", explore(2, definitions, ""));
     }
   }
 
