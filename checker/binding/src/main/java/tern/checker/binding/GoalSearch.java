@@ -32,7 +32,7 @@ public record GoalSearch<S, E>(Optional<Path<S, E>> path, long states, boolean a
           explorer().search(Guard.of(system), question, limits, progressLine(name, progress));
       var path = warn(graph).witness(0);
       if (path.isEmpty() && !graph.complete()) {
-        throw new UserError(
+        throw new UserError.LimitReached(
             Text.format(
                 "%s: the search reached a limit after %,d states without finding a matching state; use smaller bounds",
                 name, graph.expanded()));
@@ -83,9 +83,9 @@ public record GoalSearch<S, E>(Optional<Path<S, E>> path, long states, boolean a
   }
 
   /// Returns `graph`, or throws a [UserError] if a limit has cut it short.
-  public static <S, E> StateGraph<S, E> requireComplete(String name, StateGraph<S, E> graph) {
+  private static <S, E> StateGraph<S, E> requireComplete(String name, StateGraph<S, E> graph) {
     if (!graph.complete()) {
-      throw new UserError(
+      throw new UserError.LimitReached(
           Text.format(
               "%s: the exploration reached a limit after %,d states; bound every counter and list, or raise the limit with --time",
               name, graph.expanded()));

@@ -54,7 +54,7 @@ final class NotDecidedTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"liveness two-phase-commit --set managers=6"})
+  @CsvSource({"liveness two-phase-commit --set managers=6", "diff handover seed sound"})
   void aLimitHasItsJson(String command) {
     var json = JsonMapper.shared().readTree(tern(2, command + " --time 0s --json").out());
     assertEquals("not decided", json.path("result").asString());
