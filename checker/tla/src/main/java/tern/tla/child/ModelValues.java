@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.tla.wire.Fault;
@@ -29,7 +30,7 @@ final class ModelValues {
 
   private static final Map<String, ModelValue> DECLARED = new ConcurrentHashMap<>();
   private static final Set<String> SPEC_STRINGS = ConcurrentHashMap.newKeySet();
-  private static volatile @Nullable StateScan scan;
+  private static volatile @Nullable Scan scan;
 
   /// The kind of each name that has been sent as a key.
   private final Map<String, Kind> keys = new ConcurrentHashMap<>();
@@ -75,14 +76,21 @@ final class ModelValues {
     return place == Place.KEY ? keys : others;
   }
 
+  /// A search of the spec's first states, which shows the kinds of their names.
+  interface Scan {
+    /// Encodes further states until a condition holds or no state is left. Returns false if the
+    /// states are too many for that.
+    boolean sendUntil(BooleanSupplier isDone);
+  }
+
   /// Prepares [#receive] for the spec that TLC has loaded.
   ///
   /// @param used the definitions whose strings may occur in a state
-  static void declare(LoadedSpec spec, SpecTree used, SpecLocation location) {
+  static void declare(Scan states, SpecTree used, SpecLocation location) {
     if (ModelValue.mvs == null || ModelValue.mvs.length == 0) {
       return;
     }
-    scan = new StateScan(spec);
+    scan = states;
     Stream.of(ModelValue.mvs).forEach(model -> DECLARED.put(model.val.toString(), model));
     used.nodes()
         .filter(StringNode.class::isInstance)
@@ -102,7 +110,7 @@ final class ModelValues {
   ///
   /// @throws FaultException if the states have both, or are too many to tell
   static Value receive(StringValue string, Place place) {
-    StateScan states = scan;
+    Scan states = scan;
     String name = string.val.toString();
     ModelValue model = DECLARED.get(name);
     if (states == null || model == null) {

@@ -33,7 +33,7 @@ final class Service {
     Messages.listen();
     this.spec = LoadedSpec.read(location, threads);
     var used = UsedDefinitions.of(spec.tool(), location).tree();
-    ModelValues.declare(spec, used, location);
+    ModelValues.declare(new StateScan(spec), used, location);
     StateLevel.refuseIfIgnored(used);
     requireNextStateRelation(spec.tool());
   }

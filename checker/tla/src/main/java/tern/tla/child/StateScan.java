@@ -11,7 +11,7 @@ import tlc2.tool.TLCState;
 
 /// Shows [ModelValues] a spec's first states, breadth first. It needs them if the parent sends a
 /// state that this JVM has not computed, such as a state of a Java class.
-final class StateScan {
+final class StateScan implements ModelValues.Scan {
   private static final int MAX_STATES = 100_000;
 
   private final LoadedSpec spec;
@@ -23,9 +23,8 @@ final class StateScan {
     this.spec = spec;
   }
 
-  /// Encodes further states until a condition holds or no state is left. Returns false if the
-  /// states are too many for that.
-  synchronized boolean sendUntil(BooleanSupplier isDone) {
+  @Override
+  public synchronized boolean sendUntil(BooleanSupplier isDone) {
     if (seen.isEmpty()) {
       send(spec.tool().getInitStates());
     }
