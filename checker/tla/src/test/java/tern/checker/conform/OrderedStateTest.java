@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -119,7 +120,7 @@ final class OrderedStateTest {
         ====
         """;
     var module = Files.writeString(directory.resolve("Calls.tla"), spec);
-    var same = SameGraph.of(new Counting(), module);
+    var same = SameGraph.of(new Counting(), module).variables(it -> Map.of("idle", it.idle));
     var text = assertThrows(AssertionError.class, same::require).toString();
     assertTrue(text.contains("Counted.calls") && text.contains("equal-values"), text);
   }
