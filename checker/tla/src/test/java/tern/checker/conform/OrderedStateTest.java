@@ -94,15 +94,17 @@ final class OrderedStateTest {
     }
   }
 
-  private record Counting() implements StateMachine<Counted, String> {
+  record Call() {}
+
+  private record Counting() implements StateMachine<Counted, Call> {
     @Override
     public Counted initial() {
       return new Counted(true, 0);
     }
 
     @Override
-    public List<Step<Counted, String>> steps(Counted state) {
-      return List.of(new Step<>("Call", new Counted(true, state.calls + 1)));
+    public List<Step<Counted, Call>> steps(Counted state) {
+      return List.of(new Step<>(new Call(), new Counted(true, state.calls + 1)));
     }
   }
 
