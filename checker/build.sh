@@ -98,7 +98,7 @@ recompile() {
 
 compile_alone() {
   cd "$home" && exec "$jdk/bin/java" -XX:TieredStopAtLevel=1 -Duser.language=en --sun-misc-unsafe-memory-access=allow \
-    -cp checker/tools/target/classes tern.checker.tools.Recompile "$stamp" "$1" "${parts[@]#"$home"/}" >"$log" 2>&1
+    -cp checker/tools/target/classes tern.tools.Recompile "$stamp" "$1" "${parts[@]#"$home"/}" >"$log" 2>&1
 }
 
 # Whether a source has changed since the last build, or that build is not whole. A file that `cp -p` has replaced keeps

@@ -91,7 +91,7 @@
               <arguments>
                 <argument>-cp</argument>
                 <classpath/>
-                <argument>tern.checker.cli.html.PageSources</argument>
+                <argument>tern.cli.html.PageSources</argument>
                 <argument>${project.build.directory}/generated-sources/page</argument>
               </arguments>
             </configuration>

@@ -43,10 +43,10 @@
         <include>checker/lab/src/test/resources/logs/warned-stopped/*</include>
         <include>checker/lab/src/test/resources/recorded/nautilus-stop/*</include>
         <include>checker/page/src/main/lessons/**</include>
-        <include>checker/ceph/src/test/java/tern/checker/ceph/replay/**</include>
+        <include>checker/ceph/src/test/java/tern/ceph/replay/**</include>
         <include>checker/ceph/src/test/resources/traces/cancel-*.ndjson</include>
         <include>checker/tools/bench.*</include>
-        <include>checker/ceph/src/test/java/tern/checker/ceph/causes/WaitReasons.java</include>
+        <include>checker/ceph/src/test/java/tern/ceph/causes/WaitReasons.java</include>
         <include>kernel/src/test/java/tern/kernel/WholeMigrationTest.java</include>
         <include>checker/tools/src/test/resources/surviving-mutants.json</include>
       </includes>

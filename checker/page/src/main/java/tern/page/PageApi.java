@@ -8,12 +8,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSExport;
-import tern.checker.ceph.format.EnabledRepairs;
-import tern.checker.ceph.play.HintSearch;
-import tern.checker.ceph.play.PlayRules;
-import tern.checker.ceph.play.PlayStep;
-import tern.checker.ceph.situation.Completion;
-import tern.checker.ceph.situation.Vocabulary;
+import tern.ceph.model.predicate.Completion;
+import tern.ceph.model.predicate.Vocabulary;
+import tern.ceph.play.HintSearch;
+import tern.ceph.play.PlayRules;
+import tern.ceph.play.PlayStep;
+import tern.ceph.trace.format.EnabledRepairs;
 import tern.kernel.Repair;
 import tern.kernel.invariant.Invariants;
 

@@ -2,9 +2,9 @@ package tern.page;
 
 import java.util.ArrayList;
 import java.util.List;
-import tern.checker.ceph.describe.InFlight;
-import tern.checker.ceph.describe.RankView;
-import tern.checker.ceph.waiting.WaitingReport;
+import tern.ceph.explain.waiting.WaitingReport;
+import tern.ceph.trace.describe.InFlight;
+import tern.ceph.trace.describe.RankView;
 
 /// Converts the descriptions of one state to the JSON that the page's scripts read.
 final class StateJson {

@@ -2,7 +2,7 @@
 /// compiled to JavaScript, and also runs on a JVM for the tests.
 ///
 /// ```text
-/// page ──Main──▶ tern.checker.ceph.play.PlaySession ──▶ RunDescription ──▶ Json ──▶ page
+/// page ──Main──▶ tern.ceph.play.PlaySession ──▶ RunDescription ──▶ Json ──▶ page
 /// ```
 @Internal
 @NullMarked

@@ -12,7 +12,7 @@ public final class Launcher {
       fail("JDK " + REQUIRED_RELEASE + " or later is needed, but this is Java " + release);
     }
     try {
-      Class.forName("tern.checker.cli.JarMain")
+      Class.forName("tern.cli.JarMain")
           .getMethod("main", String[].class)
           .invoke(null, (Object) args);
     } catch (ReflectiveOperationException | LinkageError e) {

@@ -1,9 +1,9 @@
 package tern.page;
 
 import java.nio.file.Path;
-import tern.checker.ceph.codec.ConstantLines;
-import tern.checker.ceph.codec.ModelCodec;
-import tern.checker.ceph.model.ModelFile;
+import tern.ceph.codec.ConstantLines;
+import tern.ceph.codec.ModelCodec;
+import tern.ceph.model.file.ModelFile;
 
 /// Locates the files of the repository in which the tests run.
 final class Clone {

@@ -24,7 +24,7 @@ final class JarLauncherTest {
   private void compile(String statement) throws IOException {
     var text =
         """
-        package tern.checker.cli;
+        package tern.cli;
 
         public class JarMain {
           public static void main(String[] args) { %s }
@@ -68,9 +68,9 @@ final class JarLauncherTest {
   void aMissingClassIsReportedAsAnIncompleteDistribution() throws Exception {
     compile("new Library();");
     for (var name : new String[] {"Library", "JarMain"}) {
-      Files.delete(directory.resolve("tern/checker/cli/" + name + ".class"));
+      Files.delete(directory.resolve("tern/cli/" + name + ".class"));
       assertFails(
-          "tern.jar needs the whole directory lib beside it, but the class tern.checker.cli."
+          "tern.jar needs the whole directory lib beside it, but the class tern.cli."
               + name
               + " is missing; unpack the distribution again");
     }

@@ -12,8 +12,8 @@ import java.net.Socket;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tern.checker.cli.html.PageFile;
-import tern.checker.cli.html.PageServer;
+import tern.cli.html.PageFile;
+import tern.cli.html.PageServer;
 import tern.tla.UserError;
 
 /// Tests the built page, both as a single file and through its HTTP server.

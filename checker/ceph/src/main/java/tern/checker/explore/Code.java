@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
-import tern.checker.ceph.codec.ClusterCodec;
+import tern.ceph.codec.ClusterCodec;
 import tern.checker.value.Value;
 import tern.engine.explore.Explorer;
 import tern.kernel.Kernel;
@@ -31,7 +31,7 @@ public final class Code {
       }
       add(Value.class, "tern/checker/value", digest);
       add(Code.class, "tern/checker/explore", digest);
-      add(ClusterCodec.class, "tern/checker/ceph/codec", digest);
+      add(ClusterCodec.class, "tern/ceph/codec", digest);
       return HexFormat.of().formatHex(digest.digest(), 0, 16);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

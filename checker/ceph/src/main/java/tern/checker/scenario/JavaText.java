@@ -1,6 +1,6 @@
 package tern.checker.scenario;
 
-import tern.checker.binding.JavaSources;
+import tern.binding.JavaSources;
 
 /// Escapes text for generated Java source. A backslash followed by `u` starts a Unicode escape
 /// anywhere in the source, even in a comment.

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import tern.checker.ceph.codec.SmallModel;
+import tern.ceph.codec.SmallModel;
 import tern.checker.explore.ClusterSystem;
 import tern.checker.tlc.TlcJar;
 import tern.checker.tlc.TlcPool;

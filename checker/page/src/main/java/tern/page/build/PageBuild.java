@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.teavm.tooling.TeaVMToolException;
-import tern.checker.ceph.check.Futures;
-import tern.checker.cli.html.BuiltPage;
-import tern.checker.cli.html.WebSources;
+import tern.ceph.verify.check.Futures;
+import tern.cli.html.BuiltPage;
+import tern.cli.html.WebSources;
 import tern.engine.page.PageHtml;
 import tern.tla.support.OutputFile;
 

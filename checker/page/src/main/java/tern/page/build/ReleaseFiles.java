@@ -3,8 +3,8 @@ package tern.page.build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import tern.checker.cli.html.PageFile;
-import tern.checker.cli.learn.AssignmentTemplates;
+import tern.cli.html.PageFile;
+import tern.cli.learn.AssignmentTemplates;
 
 /// Writes the files of a release that lie beside the distribution: the course and the assignments.
 public final class ReleaseFiles {

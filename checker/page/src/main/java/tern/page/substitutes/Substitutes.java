@@ -8,7 +8,7 @@ import org.teavm.extension.spi.substitution.SubstitutionSink;
 public final class Substitutes implements SubstitutionPolicy {
   @Override
   public void contribute(SubstitutionSink sink) {
-    replace(sink, "tern.checker.ceph.codec", "KernelReflection");
+    replace(sink, "tern.ceph.codec", "KernelReflection");
     replace(sink, "tern.tla.trace", "JsonParsing");
     replace(sink, "tern.tla.support", "ReadOnly");
     replace(sink, "java.util.concurrent.locks", "ReentrantLock");

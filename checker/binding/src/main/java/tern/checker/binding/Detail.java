@@ -1,9 +1,0 @@
-package tern.checker.binding;
-
-/// How much a command prints as text.
-public enum Detail {
-  /// The verdict, the counterexample and a next step.
-  BRIEF,
-  /// Also legends, explanations, statistics and provenance, as `--verbose` asks.
-  FULL
-}

@@ -1,8 +1,0 @@
-/// The interface between the commands and a protocol. [tern.checker.binding.Binding] has one
-/// implementation for Ceph's models, one for a user's class and one for a user's spec.
-@Internal
-@NullMarked
-package tern.checker.binding;
-
-import org.jspecify.annotations.NullMarked;
-import tern.engine.Internal;

@@ -1,8 +1,0 @@
-/// The parts of a command's report that are the same for every protocol: tables, units, verdicts
-/// and JUnit XML.
-@Internal
-@NullMarked
-package tern.checker.binding.report;
-
-import org.jspecify.annotations.NullMarked;
-import tern.engine.Internal;

@@ -1,0 +1,122 @@
+package tern.ceph.model.invariants;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import tern.binding.Installation;
+import tern.ceph.model.file.RootModule;
+import tern.ceph.model.file.SpecProperties;
+import tern.ceph.model.file.SpecProperties.Named;
+import tern.ceph.trace.shrink.KernelViolation;
+import tern.checker.tlc.SpecService;
+import tern.checker.tlc.TlcException;
+import tern.checker.tlc.TlcJar;
+import tern.engine.liveness.QuiescenceResult;
+import tern.engine.text.Warning;
+import tern.tla.UserError;
+import tern.tla.config.Config;
+import tern.tla.support.Cleanup;
+import tern.tla.wire.PropertyShape;
+
+/// The TLC that evaluates a user's invariants for one command. It starts when it is first needed,
+/// and starts again if the command turns to another model. Thread-safe within one model.
+public final class InvariantEvaluator implements AutoCloseable {
+  private final Consumer<String> notes;
+  private final Set<String> printed = new HashSet<>();
+  private @Nullable Running running;
+
+  private record Running(SpecProperties properties, Config config, SpecService service) {}
+
+  /// Creates an evaluator that has not started TLC.
+  ///
+  /// @param notes prints a line for the user
+  public InvariantEvaluator(Consumer<String> notes) {
+    this.notes = notes;
+  }
+
+  /// Returns a TLC that has loaded these invariants with these constants.
+  ///
+  /// @throws UserError if TLC cannot load them
+  synchronized SpecService service(SpecProperties properties, Config config) {
+    if (running == null
+        || !running.service().isRunning()
+        || !running.properties().equals(properties)
+        || !running.config().equals(config)) {
+      close();
+      running = new Running(properties, config, start(properties, config));
+    }
+    return running.service();
+  }
+
+  /// Returns the names of the temporal properties that have a conjunct about safety.
+  public static List<String> safetyProperties(SpecProperties properties, Config config) {
+    try (var service = start(properties, config)) {
+      return service.shapes(properties.temporalNames()).stream()
+          .filter(it -> it.hasSafety() || it.hasOtherSafety())
+          .map(PropertyShape::name)
+          .toList();
+    }
+  }
+
+  private static SpecService start(SpecProperties properties, Config config) {
+    properties.invariants().forEach(InvariantEvaluator::requireDistinctName);
+    // TLC need not prepare the spec's actions.
+    var definitions =
+        config.definitions() + "TernInit == mds = mds\nTernStutter == UNCHANGED vars\n";
+    var root = RootModule.of(Installation.spec(), properties.module(), definitions);
+    var text =
+        config
+            .over(new Config.Behaviours.InitNext("TernInit", "TernStutter"))
+            .checking(properties.invariantNames(), List.of())
+            .text();
+    var standIn =
+        root.narrow(Installation.spec(), properties.module(), text + "\n" + properties.names());
+    try {
+      return SpecService.openForFewRequests(TlcJar.bundled(), root.with(text));
+    } catch (TlcException _) {
+      Cleanup.delete(standIn); // the error may be due to a module that it leaves out
+    }
+    try {
+      return SpecService.openForFewRequests(TlcJar.bundled(), root.with(text));
+    } catch (TlcException e) {
+      var words = List.of(e.fault().message().split("\\W+"));
+      var named = properties.invariants().stream().filter(it -> words.contains(it.name()));
+      var place = named.map(Named::place).filter(_ -> e.fault().spots().isEmpty()).findFirst();
+      throw new UserError(place.orElse("TLC") + ": " + e.fault(), e);
+    }
+  }
+
+  /// Refuses a name that the spec leaves free, but under which Tern reports something else.
+  private static void requireDistinctName(Named invariant) {
+    var name = invariant.name();
+    if (name.equals(QuiescenceResult.PROPERTY) || KernelViolation.named(name).isPresent()) {
+      throw new UserError(
+          "%s: %s is also the name of a built-in property or assertion; choose another name"
+              .formatted(invariant.place(), name));
+    }
+  }
+
+  /// Returns the doubts about the invariants that TLC has evaluated.
+  public synchronized List<Warning> doubts() {
+    return running == null
+        ? List.of()
+        : running.service().remarks().warnings().stream().filter(Warning::isDoubt).toList();
+  }
+
+  /// Prints a line, unless it has been printed before.
+  public synchronized void noteOnce(String line) {
+    if (printed.add(line)) {
+      notes.accept(line);
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    if (running != null) {
+      running.service().close();
+      running = null;
+    }
+  }
+}

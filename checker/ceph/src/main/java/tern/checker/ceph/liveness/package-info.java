@@ -1,9 +1,0 @@
-/// Checks the liveness of Ceph's protocol and explains its counterexamples. [LivenessProperties]
-/// defines the tasks that must end. [FairSource] defines the steps for which weak fairness is
-/// assumed.
-@Internal
-@NullMarked
-package tern.checker.ceph.liveness;
-
-import org.jspecify.annotations.NullMarked;
-import tern.engine.Internal;

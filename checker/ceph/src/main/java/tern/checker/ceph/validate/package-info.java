@@ -1,7 +1,0 @@
-/// Checks traces of other implementations against the kernel and the spec.
-@Internal
-@NullMarked
-package tern.checker.ceph.validate;
-
-import org.jspecify.annotations.NullMarked;
-import tern.engine.Internal;

@@ -1,0 +1,81 @@
+package tern.ceph.replay;
+
+import io.vavr.Lazy;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tern.ceph.codec.SmallModel;
+import tern.checker.tlc.ActionCall;
+import tern.checker.tlc.SpecService;
+import tern.checker.tlc.TlcJar;
+import tern.checker.tlc.TlcSpec;
+import tern.checker.value.Value;
+import tern.kernel.invariant.Invariants;
+import tern.kernel.invariant.Property;
+
+/// One TLC process that evaluates the spec for one model after another. It ends with this JVM. It
+/// is not thread-safe, so a JUnit test needs the resource lock [#LOCK].
+final class SharedTlc {
+  static final String LOCK = "SharedTlc";
+  static final SharedTlc TLC = new SharedTlc();
+
+  static final List<Property> STEP_PROPERTIES =
+      Invariants.all().filter(it -> it.kind() == Property.Kind.PROP).toJavaList();
+
+  private @Nullable SpecService service;
+  private @Nullable ReplayModel loaded;
+  private @Nullable Value initial;
+
+  /// The known steps of the loaded model, by the state object that TLC has returned.
+  private final IdentityHashMap<Value, Map<ActionCall, Lazy<List<Value>>>> steps =
+      new IdentityHashMap<>();
+
+  private SharedTlc() {}
+
+  /// Returns for each of the [#STEP_PROPERTIES] whether it allows a step.
+  static List<Boolean> stepPropertiesAllow(SpecService spec, Value from, Value to) {
+    var names = STEP_PROPERTIES.stream().map(Property::name).toList();
+    var violated = spec.violatedBy(names, from, to);
+    return names.stream().map(it -> !violated.contains(it)).toList();
+  }
+
+  /// Returns TLC with the constants of this model.
+  SpecService on(ReplayModel model) {
+    if (service == null) {
+      service = open();
+    }
+    if (!model.equals(loaded)) {
+      loaded = null;
+      initial = null;
+      steps.clear();
+      service.setConstants(model.config().constants());
+      loaded = model;
+    }
+    return service;
+  }
+
+  private static SpecService open() {
+    var properties = STEP_PROPERTIES.stream().map(Property::name).toList();
+    var config = ReplayModel.of(List.of()).config().checking(List.of(), properties);
+    var spec = new TlcSpec(SmallModel.SPEC.resolve("Reachability.tla"), config.text());
+    return SpecService.open(TlcJar.bundled(), spec, 1);
+  }
+
+  Value initialState(ReplayModel model) {
+    var tlc = on(model);
+    if (initial == null) {
+      initial = tlc.initialStates().getFirst();
+    }
+    return initial;
+  }
+
+  /// Requests the states to which an action leads. Paths with a common prefix share the answers.
+  Lazy<List<Value>> successors(ReplayModel model, Value state, ActionCall action) {
+    var tlc = on(model);
+    return steps
+        .computeIfAbsent(state, _ -> new HashMap<>())
+        .computeIfAbsent(action, _ -> Lazy.of(tlc.successors(state, action)));
+  }
+}

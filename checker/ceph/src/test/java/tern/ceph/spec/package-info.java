@@ -1,0 +1,3 @@
+/// Tests that run TLC on the spec.
+@org.jspecify.annotations.NullMarked
+package tern.ceph.spec;

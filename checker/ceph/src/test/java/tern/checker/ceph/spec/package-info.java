@@ -1,3 +1,0 @@
-/// Tests that run TLC on the spec.
-@org.jspecify.annotations.NullMarked
-package tern.checker.ceph.spec;

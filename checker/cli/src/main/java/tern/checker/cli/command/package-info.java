@@ -1,7 +1,0 @@
-/// The base classes of the commands, and the options that commands of several groups share.
-@Internal
-@NullMarked
-package tern.checker.cli.command;
-
-import org.jspecify.annotations.NullMarked;
-import tern.engine.Internal;

@@ -1,0 +1,7 @@
+/// The base classes of the commands, and the options that commands of several groups share.
+@Internal
+@NullMarked
+package tern.cli.command;
+
+import org.jspecify.annotations.NullMarked;
+import tern.engine.Internal;

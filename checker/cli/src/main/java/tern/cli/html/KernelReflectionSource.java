@@ -1,0 +1,156 @@
+package tern.cli.html;
+
+import static java.util.stream.Collectors.joining;
+
+import java.lang.reflect.RecordComponent;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.stream.IntStream;
+import tern.ceph.codec.JavaType;
+import tern.ceph.codec.KernelReflection;
+import tern.kernel.Event;
+import tern.kernel.Message;
+import tern.kernel.cluster.Budget;
+import tern.kernel.cluster.Cluster;
+import tern.kernel.cluster.Shape;
+import tern.kernel.session.Call;
+
+/// Generates a replacement for [KernelReflection] that has the same methods but uses no reflection,
+/// which is not available in the browser.
+final class KernelReflectionSource {
+  /// The root types from which the generator starts. The generated class describes these types, and
+  /// every type that is reachable from them through record components and sealed subtypes.
+  private static final List<Class<?>> ROOTS =
+      List.of(Cluster.class, Event.class, Message.class, Call.class, Budget.class, Shape.class);
+
+  /// The expression that creates the `Parts` of each record.
+  private final SequencedMap<Class<?>, String> records = new LinkedHashMap<>();
+
+  /// The class literals of each sealed type's alternatives, separated by commas.
+  private final SequencedMap<Class<?>, String> sealed = new LinkedHashMap<>();
+
+  private KernelReflectionSource() {}
+
+  /// Returns the source of the generated class `KernelReflection`, in the package `name`.
+  static String in(String name) {
+    var source = new KernelReflectionSource();
+    ROOTS.forEach(source::add);
+    return source.text(name);
+  }
+
+  private void add(Class<?> type) {
+    if (records.containsKey(type) || sealed.containsKey(type)) {
+      return;
+    }
+    if (KernelReflection.isRecord(type)) {
+      records.put(type, ""); // ends the recursion, and fixes the record's place in the order
+      KernelReflection.parts(type).components().forEach(component -> addAll(component.type()));
+      records.put(type, partsExpression(type));
+      return;
+    }
+    var alternatives = KernelReflection.alternatives(type);
+    if (!alternatives.isEmpty()) {
+      sealed.put(
+          type, alternatives.stream().map(KernelReflectionSource::literal).collect(joining(", ")));
+      alternatives.forEach(this::add);
+    }
+  }
+
+  private static String partsExpression(Class<?> type) {
+    var components = KernelReflection.parts(type).components();
+    var fields =
+        components.stream()
+            .map(it ->
+                "new Component(\"%s\", %s, o -> ((%s) o).%s())"
+                    .formatted(it.name(), source(it.type()), type.getCanonicalName(), it.name()))
+            .collect(joining(",\n            "));
+    RecordComponent[] declared = type.getRecordComponents();
+    var arguments =
+        IntStream.range(0, declared.length)
+            .mapToObj(i -> "(%s) a[%s]".formatted(typeName(declared[i]), i))
+            .collect(joining(", "));
+    return "new Parts(List.of(%s),\n        a -> new %s(%s))"
+        .formatted(fields, type.getCanonicalName(), arguments);
+  }
+
+  private void addAll(JavaType type) {
+    add(type.raw());
+    type.arguments().forEach(this::addAll);
+  }
+
+  private static String typeName(RecordComponent component) {
+    return component.getGenericType().getTypeName().replace('$', '.');
+  }
+
+  private static String literal(Class<?> type) {
+    return type.getCanonicalName() + ".class";
+  }
+
+  private static String source(JavaType type) {
+    return type.arguments().isEmpty()
+        ? "JavaType.of(%s)".formatted(literal(type.raw()))
+        : "new JavaType(%s, List.of(%s))"
+            .formatted(
+                literal(type.raw()),
+                type.arguments().stream()
+                    .map(KernelReflectionSource::source)
+                    .collect(joining(", ")));
+  }
+
+  private String text(String name) {
+    var puts = new StringBuilder();
+    var methods = new StringBuilder();
+    int number = 0;
+    for (var entry : records.entrySet()) {
+      puts.append(
+          "    RECORDS.put(%s, KernelReflection::r%s);\n"
+              .formatted(literal(entry.getKey()), number));
+      methods.append(
+          "\n  private static Parts r%s() {\n    return %s;\n  }\n"
+              .formatted(number++, entry.getValue()));
+    }
+    for (var entry : sealed.entrySet()) {
+      puts.append(
+          "    SEALED.put(%s, List.of(%s));\n"
+              .formatted(literal(entry.getKey()), entry.getValue()));
+    }
+    return """
+    package %s;
+
+    import java.util.HashMap;
+    import java.util.List;
+    import java.util.Map;
+    import java.util.Objects;
+    import java.util.function.Supplier;
+    import tern.ceph.codec.KernelReflection.Component;
+    import tern.ceph.codec.KernelReflection.Parts;
+    import tern.ceph.codec.JavaType;
+
+    /// Describes the kernel's types without reflection. Generated by the build.
+    @SuppressWarnings("unchecked")
+    public final class KernelReflection {
+      private static final Map<Class<?>, Supplier<Parts>> RECORDS = new HashMap<>();
+      private static final Map<Class<?>, List<Class<?>>> SEALED = new HashMap<>();
+
+      static {
+    %s  }
+
+      private KernelReflection() {}
+
+      public static boolean isRecord(Class<?> type) {
+        return RECORDS.containsKey(type);
+      }
+
+      public static Parts parts(Class<?> type) {
+        return Objects.requireNonNull(RECORDS.get(type)).get();
+      }
+
+      public static List<Class<?>> alternatives(Class<?> type) {
+        return SEALED.getOrDefault(type, List.of());
+      }
+    %s}
+    """
+        .formatted(name, puts, methods);
+  }
+}

@@ -1,7 +1,0 @@
-/// Reads Ceph's crash reports, and matches crashes and symptoms to findings.
-@Internal
-@NullMarked
-package tern.checker.lab.crash;
-
-import org.jspecify.annotations.NullMarked;
-import tern.engine.Internal;

@@ -1,7 +1,0 @@
-/// Reads the logs of real metadata servers, and lists the migrations in them.
-@Internal
-@NullMarked
-package tern.checker.lab.log;
-
-import org.jspecify.annotations.NullMarked;
-import tern.engine.Internal;

@@ -1,7 +1,0 @@
-/// The plans that reproduce the findings on real Ceph.
-@Internal
-@NullMarked
-package tern.checker.lab.plans;
-
-import org.jspecify.annotations.NullMarked;
-import tern.engine.Internal;
