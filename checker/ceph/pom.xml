@@ -20,10 +20,10 @@
   </properties>
 
   <dependencies>
-    <!-- The processes of `tern run`. -->
+    <!-- Ceph's protocol. -->
     <dependency>
       <groupId>${project.groupId}</groupId>
-      <artifactId>runtime</artifactId>
+      <artifactId>kernel</artifactId>
       <version>${project.version}</version>
     </dependency>
     <!-- The interface to the commands; brings the engine and TLC. -->

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>lab</artifactId>
   <name>Tern lab</name>
-  <description>Installs real Ceph, and reproduces the findings on a throw-away cluster</description>
+  <description>Installs real Ceph, reproduces the findings on a throw-away cluster, and runs Tern's own servers</description>
 
   <properties>
     <tests.compiler>${tests.long-compiler}</tests.compiler>
@@ -24,6 +24,12 @@
     <dependency>
       <groupId>${project.groupId}</groupId>
       <artifactId>ceph</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <!-- The processes of `tern run`. -->
+    <dependency>
+      <groupId>${project.groupId}</groupId>
+      <artifactId>runtime</artifactId>
       <version>${project.version}</version>
     </dependency>
     <!-- Reads compressed logs. -->

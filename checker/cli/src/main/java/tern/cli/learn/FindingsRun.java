@@ -9,10 +9,10 @@ import tern.binding.Installation;
 import tern.ceph.findings.Finding;
 import tern.ceph.findings.Findings;
 import tern.ceph.findings.ReplayedFinding;
-import tern.ceph.run.Jvm;
-import tern.ceph.run.TraceDriver;
-import tern.ceph.run.WarmStart;
 import tern.kernel.Repair;
+import tern.lab.servers.Jvm;
+import tern.lab.servers.TraceDriver;
+import tern.lab.servers.WarmStart;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /// A run of `tern run --lead`, which makes the processes of Tern's runtime take the steps of each

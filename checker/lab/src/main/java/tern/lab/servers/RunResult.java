@@ -1,4 +1,4 @@
-package tern.ceph.run;
+package tern.lab.servers;
 
 import static java.util.stream.Collectors.joining;
 

@@ -1,4 +1,4 @@
-package tern.ceph.run;
+package tern.lab.servers;
 
 import tern.ceph.trace.describe.Actions;
 import tern.kernel.Event;

@@ -1,4 +1,4 @@
-package tern.ceph.run;
+package tern.lab.servers;
 
 import java.util.BitSet;
 import java.util.function.LongSupplier;

@@ -1,4 +1,4 @@
-package tern.ceph.run;
+package tern.lab.servers;
 
 /// A failure of the cluster that ends a run: a process aborted, the cluster is stuck, or it
 /// diverged from the model.

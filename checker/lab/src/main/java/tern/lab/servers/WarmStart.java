@@ -1,4 +1,4 @@
-package tern.ceph.run;
+package tern.lab.servers;
 
 import io.vavr.collection.TreeSet;
 import io.vavr.control.Option;

@@ -1,4 +1,4 @@
-package tern.ceph.run;
+package tern.lab.servers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -2,7 +2,7 @@
 /// under load and faults or along a given trace, and checks their steps against the kernel.
 @Internal
 @NullMarked
-package tern.ceph.run;
+package tern.lab.servers;
 
 import org.jspecify.annotations.NullMarked;
 import tern.engine.Internal;

@@ -1,4 +1,4 @@
-package tern.ceph.run;
+package tern.lab.servers;
 
 import io.vavr.collection.Vector;
 import java.io.IOException;
