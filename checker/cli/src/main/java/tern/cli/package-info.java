@@ -1,5 +1,5 @@
-/// The entry point of the command line, and its help. Each group of `tern help` has a subpackage,
-/// and `command` has what they share.
+/// The entry point of the command line, and its help. [Main] lists the commands, which are in the
+/// packages below, sorted by subject.
 @Internal
 @NullMarked
 package tern.cli;

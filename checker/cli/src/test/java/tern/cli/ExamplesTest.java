@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.binding.Installation;
-import tern.binding.userclass.Examples;
+import tern.binding.load.Examples;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Runs commands on the examples that come with Tern.

@@ -20,7 +20,7 @@ import net.jqwik.api.FromData;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple.Tuple1;
-import tern.binding.userclass.SpecBinding;
+import tern.binding.user.SpecBinding;
 import tern.checker.tlc.TlcJar;
 import tern.cli.oracle.Machine;
 import tern.cli.oracle.MachineSpec;

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.binding.userclass.SpecBinding;
+import tern.binding.user.SpecBinding;
 import tern.checker.tlc.TlcJar;
 import tern.engine.serve.ServedGraph;
 import tern.tla.load.SpecEvaluator;

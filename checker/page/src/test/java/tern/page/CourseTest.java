@@ -16,15 +16,15 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import tern.binding.userclass.Examples;
+import tern.binding.load.Examples;
 import tern.ceph.findings.Finding;
 import tern.ceph.findings.Findings;
 import tern.ceph.findings.Release;
 import tern.ceph.play.HintSearch;
 import tern.ceph.play.PlayRules;
 import tern.ceph.play.PlaySession;
-import tern.cli.lesson.Lesson;
-import tern.cli.lesson.Task;
+import tern.cli.teach.lesson.Lesson;
+import tern.cli.teach.lesson.Task;
 
 /// Checks the words of the built-in lessons against the screen, the hints and the findings.
 @Tag("exhaustive")

@@ -14,7 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedMap;
 import tern.binding.Binding;
-import tern.binding.userclass.ClassBinding;
+import tern.binding.user.ClassBinding;
 import tern.checker.explore.Code;
 import tern.harness.Check;
 import tern.tla.UserError;

@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.apache.spark.api.java.JavaSparkContext;
 import tern.binding.Binding;
-import tern.binding.userclass.UserBinding;
-import tern.binding.userclass.UserCodeErrors;
+import tern.binding.load.UserCodeErrors;
+import tern.binding.user.UserBinding;
 import tern.tla.UserError;
 
 /// A model or a user's class in a form that tasks can carry. An executor reads none of the driver's

@@ -1,4 +1,4 @@
-/// The base classes of the commands, and the options that commands of several groups share.
+/// The base classes of the commands, and the options that the commands of several packages share.
 @Internal
 @NullMarked
 package tern.cli.command;

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import tern.binding.userclass.ServedProtocol;
+import tern.binding.user.ServedProtocol;
 import tern.tla.UserError;
 import tern.tla.support.Sha256;
 import tern.tla.support.TextFiles;

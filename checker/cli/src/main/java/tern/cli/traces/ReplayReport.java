@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tern.binding.Binding;
-import tern.binding.userclass.ClassBinding;
+import tern.binding.user.ClassBinding;
 import tern.ceph.CephBinding;
 import tern.ceph.model.claims.PropertyStatus.Status;
 import tern.ceph.model.claims.Summary;

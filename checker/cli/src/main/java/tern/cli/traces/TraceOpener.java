@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import tern.binding.userclass.ForeignTrace;
+import tern.binding.user.ForeignTrace;
 import tern.ceph.fuzz.generated.ClusterSize;
 import tern.ceph.model.file.ModelPath;
 import tern.ceph.trace.format.TraceFile;

@@ -1,7 +1,7 @@
 package tern.page.build;
 
 import java.util.Map;
-import tern.cli.lesson.Task;
+import tern.cli.teach.lesson.Task;
 
 /// An exercise in which the page's user reproduces a finding: a protocol defect that Tern has
 /// found. The exercise starts near the end of the defect's counterexample, and the user must find

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import tern.cli.html.PageFile;
-import tern.cli.learn.AssignmentTemplates;
+import tern.cli.teach.AssignmentTemplates;
 
 /// Writes the files of a release that lie beside the distribution: the course and the assignments.
 public final class ReleaseFiles {

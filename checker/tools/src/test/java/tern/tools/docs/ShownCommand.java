@@ -14,7 +14,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
-import tern.binding.userclass.Examples;
+import tern.binding.load.Examples;
 import tern.ceph.findings.Finding;
 import tern.ceph.findings.Findings;
 import tern.ceph.findings.Release;

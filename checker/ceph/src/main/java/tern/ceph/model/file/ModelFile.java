@@ -20,7 +20,7 @@ import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import tern.binding.userclass.Examples;
+import tern.binding.load.Examples;
 import tern.ceph.codec.CodecException;
 import tern.ceph.codec.ModelCodec;
 import tern.ceph.model.file.Manifest.Protocol;

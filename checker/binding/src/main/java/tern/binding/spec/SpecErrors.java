@@ -1,0 +1,37 @@
+package tern.binding.spec;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import tern.checker.engine.InvalidProtocolException;
+import tern.checker.value.SpecState;
+
+/// The errors in evaluating a spec. The first one ends the search. To draw its trace, and to find
+/// the violations beside it, Tern then has to tolerate errors. This class is thread-safe.
+public final class SpecErrors {
+  private final Map<SpecState, InvalidProtocolException> tolerated = new ConcurrentHashMap<>();
+  private volatile boolean isTolerant;
+
+  void tolerate() {
+    isTolerant = true;
+  }
+
+  /// Returns the result of an evaluation in a state, or that of `fallback` after a tolerated error.
+  <T> T evaluate(SpecState state, Supplier<T> evaluation, Supplier<T> fallback) {
+    try {
+      return evaluation.get();
+    } catch (InvalidProtocolException e) {
+      if (!isTolerant) {
+        throw e;
+      }
+      tolerated.putIfAbsent(state, e);
+      return fallback.get();
+    }
+  }
+
+  /// Returns the first error that has been tolerated in a state.
+  public Optional<InvalidProtocolException> in(SpecState state) {
+    return Optional.ofNullable(tolerated.get(state));
+  }
+}

@@ -1,0 +1,39 @@
+package tern.binding.spec;
+
+import java.util.function.Supplier;
+import tern.checker.engine.InvalidProtocolException;
+import tern.checker.tlc.TlcException;
+import tern.tla.wire.Fault;
+
+/// Converts the failures of TLC to those of a protocol.
+public final class SpecRequests {
+  private SpecRequests() {}
+
+  /// Evaluates a request. A false `Assert` is a violation, and any other failure is bad input.
+  static <T> T ask(Supplier<T> request) {
+    try {
+      return request.get();
+    } catch (TlcException e) {
+      if (e.fault().kind() == Fault.Kind.ASSERTION && e.state() != null) {
+        e.setStackTrace(new StackTraceElement[0]); // the message has the position that matters
+        throw e;
+      }
+      var problem = e.fault().toString().replaceFirst("\\.$", "");
+      var invalid =
+          new InvalidProtocolException(
+              problem,
+              problem.contains("TLCGet(level)")
+                  ? "Tern evaluates each state alone, so bound a variable instead, or use --max-depth"
+                  : "");
+      invalid.initCause(e);
+      throw invalid;
+    }
+  }
+
+  /// Says what has failed, for an exception of [#ask].
+  public static String headline(InvalidProtocolException error) {
+    return error.getCause() instanceof TlcException e && e.fault().kind() == Fault.Kind.AMBIGUITY
+        ? "Tern cannot tell two values apart"
+        : "TLC cannot evaluate the spec";
+  }
+}

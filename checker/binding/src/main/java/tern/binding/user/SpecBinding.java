@@ -1,0 +1,159 @@
+package tern.binding.user;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tern.binding.CommandResult;
+import tern.binding.FuzzTarget;
+import tern.binding.RunningCheck;
+import tern.binding.TraceView;
+import tern.binding.load.ClassPath;
+import tern.binding.spec.SpecMachine;
+import tern.binding.spec.SpecRequests;
+import tern.checker.conform.ComparisonOptions;
+import tern.checker.engine.NodeSystem;
+import tern.checker.engine.Path;
+import tern.checker.tlc.TlcJar;
+import tern.checker.value.SpecState;
+import tern.engine.explore.Limits;
+import tern.engine.report.TraceEnd;
+import tern.engine.run.Trial;
+import tern.engine.text.Plain;
+import tern.engine.text.Text;
+import tern.engine.text.Warning;
+import tern.engine.warn.Skips;
+import tern.harness.Check;
+import tern.harness.Fault;
+import tern.tla.UserError;
+import tern.tla.load.LeftOutParts;
+import tern.tla.load.SpecEvaluator;
+
+/// The binding of a user's TLA+ spec, which TLC evaluates.
+public final class SpecBinding extends UserBinding {
+  private final SpecMachine machine;
+  private final List<String> options;
+
+  /// Starts TLC on a spec, which the caller must close.
+  ///
+  /// @param options the unquoted words of the command-line options that have configured `spec`
+  public SpecBinding(
+      String name, SpecEvaluator spec, SortedMap<String, String> set, List<String> options) {
+    this(name, new SpecMachine(spec), set, options);
+  }
+
+  private SpecBinding(
+      String name, SpecMachine machine, SortedMap<String, String> set, List<String> options) {
+    super(name, set, machine);
+    this.machine = machine;
+    this.options = List.copyOf(options);
+  }
+
+  SpecMachine machine() {
+    return machine;
+  }
+
+  /// Returns the binding of a system in Java, since TLC does not know the steps that a wrapper
+  /// adds.
+  @Override
+  ClassBinding runningAs(NodeSystem<Object, ?, ?, ?> network) {
+    return new ClassBinding(name(), ClassPath.DEFAULT, set(), network);
+  }
+
+  @Override
+  Trial<Object, Object, Object> trial() {
+    return Trial.of(system());
+  }
+
+  @Override
+  String simpleName() {
+    return machine.moduleName();
+  }
+
+  @Override
+  List<String> sourceOptions() {
+    return options;
+  }
+
+  @Override
+  public String implementation() {
+    return "spec";
+  }
+
+  @Override
+  public List<String> leftOut() {
+    return leftOutParts().ofSearch();
+  }
+
+  LeftOutParts leftOutParts() {
+    return new LeftOutParts(machine.spec());
+  }
+
+  @Override
+  public List<Warning> warnings() {
+    return machine.spec().remarks().warnings();
+  }
+
+  @Override
+  public List<String> otherProperties() {
+    return machine.uncheckedProperties();
+  }
+
+  @Override
+  public Check<Object, Object> check() {
+    return trial().check();
+  }
+
+  @Override
+  public RunningCheck<Object, Object> beginCheck(Limits limits, Skips skips) {
+    return new SpecCheck(this, limits, skips);
+  }
+
+  @Override
+  public FuzzTarget fuzz(String situation, List<Fault> faults, int maxFaults, Skips skips) {
+    return new SpecFuzzTarget(this, situation, faults, maxFaults, skips);
+  }
+
+  @Override
+  public CommandResult conform(
+      TlcJar tlc, Duration time, java.nio.file.@Nullable Path module, ComparisonOptions options) {
+    throw new UserError(name() + " is a TLA+ spec; name the class to compare with it");
+  }
+
+  @Override
+  public Optional<String> failingPart(String invariant, Object state) {
+    return machine.spec().invariants().contains(invariant)
+        ? machine.spec().failingPart(invariant, ((SpecState) state).variables())
+        : Optional.empty();
+  }
+
+  /// If there are several lines, each begins with its invariant's name.
+  @Override
+  Stream<String> failingParts(Object state) {
+    var names = machine.predicates().violatedIn((SpecState) state);
+    return names.stream()
+        .flatMap(name ->
+            failingPart(name, state).stream()
+                .map(part -> "  " + Plain.of(names.size() == 1 ? part : name + ": " + part)));
+  }
+
+  /// Returns the view of a path to a state in which a [tolerated][SpecErrors] error has occurred.
+  Optional<TraceView> viewOfError(Path<Object, Object> path) {
+    var last = (SpecState) path.last();
+    if (machine.predicates().isWithinConstraints(last)) {
+      var _ = machine.steps(last);
+    }
+    var _ = machine.predicates().violatedIn(last);
+    var after = " after " + Text.count(path.length(), "step");
+    return machine
+        .errors()
+        .in(last)
+        .map(it ->
+            List.of(
+                "✗ " + SpecRequests.headline(it) + after,
+                "  " + Plain.of(String.valueOf(it.getMessage()))))
+        .map(lines -> ClassTrace.violating(this, path, new TraceEnd.Finite(), lines));
+  }
+}

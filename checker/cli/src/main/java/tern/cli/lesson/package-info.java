@@ -1,7 +1,0 @@
-/// Reads lesson files, and checks them by search.
-@Internal
-@NullMarked
-package tern.cli.lesson;
-
-import org.jspecify.annotations.NullMarked;
-import tern.engine.Internal;
