@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.conform.ComparisonOptions;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
-import tern.checker.tlc.TlcJar;
 import tern.engine.diff.Change;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
@@ -17,6 +16,7 @@ import tern.engine.text.Warning;
 import tern.engine.warn.Skips;
 import tern.harness.Check;
 import tern.harness.Fault;
+import tern.tla.tlc.TlcJar;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceHeader;
 import tern.tla.trace.TraceReplay;
@@ -56,7 +56,7 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
   /// Returns the search limits that apply when the user gives none.
   Limits limits();
 
-  /// Parses a predicate on states; throws a [tern.tla.UserError] if it is malformed.
+  /// Parses a predicate on states; throws a [tern.support.UserError] if it is malformed.
   Predicate<S> situation(String text);
 
   /// Returns a new check of the protocol's properties, with any reductions.
@@ -144,10 +144,11 @@ public interface Binding<S, N, E> extends Capabilities<S, N, E> {
   /// Returns the data of a browser page on which the user chooses each step.
   ObjectNode page(PageStart start);
 
-  /// Throws a [tern.tla.UserError] if a trace is too malformed to be explained.
+  /// Throws a [tern.support.UserError] if a trace is too malformed to be explained.
   default void requireViewable(Trace trace) {}
 
-  /// Throws a [tern.tla.UserError], without replaying the trace, if it is too long for the page.
+  /// Throws a [tern.support.UserError], without replaying the trace, if it is too long for the
+  /// page.
   default void requireFitsPage(Trace trace) {}
 
   /// Returns the fields of the state that an older trace lacks, and that [#replay] has skipped.

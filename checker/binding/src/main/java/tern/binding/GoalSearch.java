@@ -13,8 +13,8 @@ import tern.engine.explore.StateGraph;
 import tern.engine.system.Guard;
 import tern.engine.system.Question;
 import tern.engine.text.Text;
-import tern.tla.UserError;
-import tern.tla.support.StatusLine;
+import tern.support.StatusLine;
+import tern.support.UserError;
 
 /// The result of a breadth-first search for a state that satisfies a predicate. Searches use all
 /// processors, and show their progress on the terminal.

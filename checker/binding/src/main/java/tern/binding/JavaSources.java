@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import javax.lang.model.SourceVersion;
 import tern.engine.text.Plain;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Helpers for the commands that generate Java source files.
 public final class JavaSources {

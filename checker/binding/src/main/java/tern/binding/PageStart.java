@@ -3,7 +3,7 @@ package tern.binding;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The moment at which the browser page opens a protocol.
 ///

@@ -46,7 +46,7 @@ import tern.harness.Fault;
 import tern.harness.Fuzz;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.invariant.Property;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.trace.ValuePath;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;

@@ -11,7 +11,7 @@ import tern.ceph.trace.describe.KernelMachine;
 import tern.checker.engine.Path;
 import tern.engine.explore.Limits;
 import tern.harness.Walk;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.trace.ValuePath;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -12,8 +12,8 @@ import tern.ceph.trace.describe.KernelMachine;
 import tern.ceph.trace.shrink.KernelViolation;
 import tern.checker.scenario.TestSource;
 import tern.checker.value.Str;
-import tern.tla.UserError;
-import tern.tla.support.OutputFile;
+import tern.support.OutputFile;
+import tern.support.UserError;
 import tern.tla.trace.ValuePath;
 
 /// Builds and writes a JUnit source file with one test for each added trace.

@@ -11,9 +11,9 @@ import java.util.Optional;
 import tern.ceph.trace.format.ExplainedTrace;
 import tern.ceph.trace.format.TraceFormat;
 import tern.ceph.trace.format.TraceModule;
-import tern.checker.tlc.TlcJar;
 import tern.engine.report.Paper;
-import tern.tla.support.JavaLauncher;
+import tern.support.JavaLauncher;
+import tern.tla.tlc.TlcJar;
 
 /// Runs TLC on the module of a trace, with the command in the module's header.
 public final class TraceRun {

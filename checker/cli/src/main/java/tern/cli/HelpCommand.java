@@ -6,7 +6,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.cli.command.Subcommand;
 import tern.harness.Verdict;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The command `tern help`, which lists the commands or describes one command.
 @Command(

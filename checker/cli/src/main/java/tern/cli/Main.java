@@ -54,12 +54,12 @@ import tern.engine.text.OneLine;
 import tern.engine.text.Plain;
 import tern.engine.usercode.HangException;
 import tern.runtime.StopException;
-import tern.tla.UserError;
-import tern.tla.support.CheckedOutput;
-import tern.tla.support.Cleanup;
-import tern.tla.support.FilesInUse;
-import tern.tla.support.StatusLine;
-import tern.tla.support.Suggestions;
+import tern.support.CheckedOutput;
+import tern.support.Cleanup;
+import tern.support.FilesInUse;
+import tern.support.StatusLine;
+import tern.support.Suggestions;
+import tern.support.UserError;
 import tern.tla.trace.TraceFormatException;
 
 /// The entry point of `tern`. It runs the requested command, and reports any failure in one line.

@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
-import tern.checker.tlc.TlcJar;
+import tern.tla.tlc.TlcJar;
 import tlc2.output.IMessagePrinterRecorder;
 
 /// Copies the bundled TLC, and hides each class and member that Tern names and a current TLC lacks.

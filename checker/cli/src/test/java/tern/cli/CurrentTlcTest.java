@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tern.tla.support.JavaLauncher;
+import tern.support.JavaLauncher;
 
 /// Runs the commands on a TLC that [lacks what a current one lacks][CurrentTlcJar].
 @Tag("exhaustive")

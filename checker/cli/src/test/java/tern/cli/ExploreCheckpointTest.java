@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.cli.MainTest.Outcome;
 import tern.engine.explore.Explorer;
-import tern.tla.support.JavaLauncher;
+import tern.support.JavaLauncher;
 
 class ExploreCheckpointTest {
   /// The arguments that select a model with millions of states.

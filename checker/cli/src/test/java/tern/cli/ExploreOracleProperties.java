@@ -17,12 +17,12 @@ import net.jqwik.api.FromData;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple.Tuple1;
-import tern.checker.tlc.TlcJar;
 import tern.cli.oracle.Machine;
 import tern.cli.oracle.MachineSpec;
 import tern.cli.oracle.Seeds;
+import tern.support.JavaLauncher;
 import tern.testing.Sharded;
-import tern.tla.support.JavaLauncher;
+import tern.tla.tlc.TlcJar;
 
 /// Compares the verdicts of `tern explore FILE.tla` with those of plain TLC, on random machines
 /// with random invariants, properties, constraints and settings of `CHECK_DEADLOCK`.

@@ -21,7 +21,6 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple.Tuple1;
 import tern.binding.user.SpecBinding;
-import tern.checker.tlc.TlcJar;
 import tern.cli.oracle.Machine;
 import tern.cli.oracle.MachineSpec;
 import tern.cli.oracle.Seeds;
@@ -29,6 +28,7 @@ import tern.engine.walk.Walker;
 import tern.engine.warn.Skips;
 import tern.testing.Sharded;
 import tern.tla.load.SpecEvaluator;
+import tern.tla.tlc.TlcJar;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -14,7 +14,7 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Command;
 import tern.cli.command.Release;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 public final class MainTest {
   /// The exit code, standard output and standard error of a command.

@@ -17,13 +17,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.binding.Installation;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcOptions;
-import tern.checker.tlc.TlcRun;
-import tern.checker.tlc.TlcSpec;
-import tern.checker.tlc.Verdict;
 import tern.cli.MainTest.Outcome;
 import tern.testing.Sharded;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcOptions;
+import tern.tla.tlc.TlcRun;
+import tern.tla.tlc.TlcSpec;
+import tern.tla.tlc.Verdict;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Runs the commands on a model whose file adds invariants. The module has the name of one of the

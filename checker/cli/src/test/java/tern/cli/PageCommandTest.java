@@ -29,7 +29,7 @@ import tern.harness.Check;
 import tern.harness.Fault;
 import tern.harness.Fuzz;
 import tern.harness.Simulation;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -23,14 +23,14 @@ import net.jqwik.api.Tuple;
 import net.jqwik.api.Tuple.Tuple1;
 import net.jqwik.api.lifecycle.AfterContainer;
 import tern.binding.Installation;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcPool;
-import tern.checker.tlc.TlcSpec;
-import tern.checker.tlc.Verdict;
 import tern.cli.oracle.Seeds;
+import tern.support.Cleanup;
 import tern.testing.Sharded;
 import tern.tla.config.Config;
-import tern.tla.support.Cleanup;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcPool;
+import tern.tla.tlc.TlcSpec;
+import tern.tla.tlc.Verdict;
 import tools.jackson.databind.JsonNode;
 
 /// Runs the commands on random small models, and checks the claims of each against the others.

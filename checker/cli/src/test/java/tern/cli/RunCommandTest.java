@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
 
 class RunCommandTest {
   private static final int ATTEMPTS = 4;

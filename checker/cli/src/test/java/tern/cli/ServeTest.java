@@ -23,7 +23,7 @@ import tern.binding.load.ClassPath;
 import tern.binding.user.ClassBinding;
 import tern.binding.user.ServedProtocol;
 import tern.cli.html.PageServer;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

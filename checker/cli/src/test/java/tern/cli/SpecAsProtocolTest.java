@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.binding.user.SpecBinding;
-import tern.checker.tlc.TlcJar;
 import tern.engine.serve.ServedGraph;
 import tern.tla.load.SpecEvaluator;
+import tern.tla.tlc.TlcJar;
 
 /// Tests the commands that take a TLA+ spec without a Java class.
 final class SpecAsProtocolTest {

@@ -21,10 +21,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tern.checker.conform.SameGraph;
 import tern.checker.engine.Step;
-import tern.checker.tlc.TlcException;
 import tern.harness.StateMachine;
 import tern.jqwik.Behaviours;
 import tern.spec.Spec;
+import tern.tla.tlc.TlcException;
 import tern.tla.wire.Remark.Kind;
 
 /// Tests that each remark on a spec reaches the user, by each way of using the spec.

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import tern.tla.support.JavaLauncher;
+import tern.support.JavaLauncher;
 
 /// Starts Tern in a separate JVM.
 final class TernProcess {

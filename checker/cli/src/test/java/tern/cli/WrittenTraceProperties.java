@@ -16,7 +16,7 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.lifecycle.AfterTry;
 import net.jqwik.api.lifecycle.BeforeTry;
-import tern.tla.support.Cleanup;
+import tern.support.Cleanup;
 
 /// Checks that Tern reads every trace that it writes for a class, and finds the same violation at
 /// its end.

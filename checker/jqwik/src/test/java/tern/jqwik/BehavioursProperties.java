@@ -22,7 +22,7 @@ import tern.checker.tlc.TraceStep;
 import tern.checker.value.Value;
 import tern.spec.Behaviour;
 import tern.spec.Spec;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 @SuppressWarnings("unused") // the drivers' methods are found by reflection
 class BehavioursProperties {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import tern.tla.support.JavaLauncher;
+import tern.support.JavaLauncher;
 
 /// Tests what happens at the end of a property that must fail. Each property runs in a JVM of its
 /// own.

@@ -21,8 +21,8 @@ import tern.lab.plans.Plan;
 import tern.lab.plans.Plans;
 import tern.lab.plans.Remedies;
 import tern.lab.plans.Scenarios;
-import tern.tla.UserError;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
+import tern.support.UserError;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The first process in a cluster's namespaces. It runs one plan, and prints a [DriverOutput].

@@ -12,10 +12,10 @@ import tern.lab.cluster.ClusterSetup;
 import tern.lab.cluster.Sandbox;
 import tern.lab.host.Programs;
 import tern.lab.plans.Plan;
-import tern.tla.UserError;
-import tern.tla.support.Cleanup;
-import tern.tla.support.JavaLauncher;
-import tern.tla.support.TextFiles;
+import tern.support.Cleanup;
+import tern.support.JavaLauncher;
+import tern.support.TextFiles;
+import tern.support.UserError;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Runs plans on the Ceph in a root file system. Each run has its own [Driver] and cluster, so

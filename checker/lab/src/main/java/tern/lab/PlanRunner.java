@@ -16,9 +16,9 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import tern.lab.plans.Plan;
-import tern.tla.UserError;
-import tern.tla.support.Cleanup;
-import tern.tla.support.TextFiles;
+import tern.support.Cleanup;
+import tern.support.TextFiles;
+import tern.support.UserError;
 
 /// Runs plans and their controls, several at once.
 ///

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.function.Executable;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Shell scripts that stand in for the programs of a machine.
 public final class FakePrograms {

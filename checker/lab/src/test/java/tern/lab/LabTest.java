@@ -27,7 +27,7 @@ import tern.lab.host.CephRoot;
 import tern.lab.host.Programs;
 import tern.lab.plans.Plan;
 import tern.lab.plans.Plans;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tools.jackson.databind.json.JsonMapper;
 
 final class LabTest {

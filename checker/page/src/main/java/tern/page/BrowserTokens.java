@@ -8,8 +8,8 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
+import tern.support.Excerpt;
 import tern.tla.json.JsonTokens;
-import tern.tla.support.Excerpt;
 import tools.jackson.core.JsonToken;
 
 /// A JSON tokeniser for the browser. `JSON.parse` reports no line numbers and accepts only one

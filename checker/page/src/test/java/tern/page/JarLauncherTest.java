@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tern.tla.support.JavaLauncher;
+import tern.support.JavaLauncher;
 
 /// Tests the main class of the distribution's `tern.jar`, with a stub in place of `JarMain`.
 final class JarLauncherTest {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.cli.html.PageFile;
 import tern.cli.html.PageServer;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Tests the built page, both as a single file and through its HTTP server.
 final class ServedPageTest {

@@ -23,13 +23,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import tern.checker.tlc.NamedStep;
-import tern.checker.tlc.SpecService;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcOptions;
-import tern.checker.tlc.TlcRun;
-import tern.checker.tlc.TlcSpec;
-import tern.checker.tlc.Verdict;
 import tern.checker.value.Fn;
 import tern.checker.value.Int;
 import tern.checker.value.SetOf;
@@ -39,6 +32,13 @@ import tern.proof.ProofModule.Part;
 import tern.proof.Symbolic.Members;
 import tern.proof.Symbolic.PerRank;
 import tern.proof.Symbolic.Term;
+import tern.tla.tlc.NamedStep;
+import tern.tla.tlc.SpecService;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcOptions;
+import tern.tla.tlc.TlcRun;
+import tern.tla.tlc.TlcSpec;
+import tern.tla.tlc.Verdict;
 import tern.tla.trace.Fields;
 
 /// Compares the translation with TLC, on states of three ranks. The samples are the steps of a few

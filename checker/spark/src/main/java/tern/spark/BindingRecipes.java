@@ -25,9 +25,9 @@ import tern.ceph.model.file.ModelFile;
 import tern.ceph.model.file.SpecProperties;
 import tern.checker.value.Value;
 import tern.spark.ShippedBinding.Recipe;
-import tern.tla.UserError;
+import tern.support.Cleanup;
+import tern.support.UserError;
 import tern.tla.config.Config;
-import tern.tla.support.Cleanup;
 import tern.tla.trace.TraceHeader;
 import tern.tla.trace.ValueReader;
 

@@ -11,8 +11,8 @@ import tern.engine.fuzz.RemoteBatch;
 import tern.engine.warn.Skips;
 import tern.harness.ActorSystem;
 import tern.harness.Fault;
-import tern.tla.UserError;
-import tern.tla.support.StatusLine;
+import tern.support.StatusLine;
+import tern.support.UserError;
 
 /// Provides this module's services to the command line.
 public final class Commands implements SparkCommands {

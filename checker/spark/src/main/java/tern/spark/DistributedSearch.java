@@ -27,7 +27,7 @@ import tern.engine.explore.Stop;
 import tern.engine.store.Footprint;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
-import tern.tla.support.StatusLine;
+import tern.support.StatusLine;
 
 /// The driver of an exact breadth-first search. Each level is one Spark job with one shuffle; see
 /// [LevelTasks]. A job reads only stored levels, so it has no lineage, and Spark can repeat any of

@@ -11,7 +11,7 @@ import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import tern.binding.report.Deadline;
-import tern.tla.support.Cleanup;
+import tern.support.Cleanup;
 
 /// A driver's exclusive use of a work directory.
 ///

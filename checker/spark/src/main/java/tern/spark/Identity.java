@@ -17,8 +17,8 @@ import tern.binding.Binding;
 import tern.binding.user.ClassBinding;
 import tern.checker.explore.Code;
 import tern.harness.Check;
-import tern.tla.UserError;
-import tern.tla.support.Sha256;
+import tern.support.Sha256;
+import tern.support.UserError;
 
 /// Describes all that the stored levels of a search depend on.
 final class Identity {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import tern.cli.Main;
 import tern.cli.command.ExitCodes;
-import tern.tla.support.Cleanup;
+import tern.support.Cleanup;
 
 /// The main class of the jar. It is compiled for Java 17, so that it can refuse an old Java.
 public final class Launch {

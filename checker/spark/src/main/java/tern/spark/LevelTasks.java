@@ -19,7 +19,7 @@ import scala.Tuple2;
 import tern.engine.explore.DistributedSystem.Value;
 import tern.engine.explore.DistributedWorker;
 import tern.engine.explore.SharedCounts;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The two kinds of task that compute one level of a search on the executors. The first sends the
 /// successors of the previous level to the partitions that own them. The second keeps, checks and

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.spark.SparkConf;
 import org.apache.spark.serializer.JavaSerializer;
-import tern.tla.UserError;
-import tern.tla.support.Cleanup;
+import tern.support.Cleanup;
+import tern.support.UserError;
 
 /// Checks the address of a Spark master, and chooses the settings for it.
 final class Master {

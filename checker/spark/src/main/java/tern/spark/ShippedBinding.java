@@ -9,7 +9,7 @@ import org.apache.spark.api.java.JavaSparkContext;
 import tern.binding.Binding;
 import tern.binding.load.UserCodeErrors;
 import tern.binding.user.UserBinding;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// A model or a user's class in a form that tasks can carry. An executor reads none of the driver's
 /// files.

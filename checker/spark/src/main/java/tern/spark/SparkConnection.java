@@ -17,8 +17,8 @@ import org.apache.spark.SparkException;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.jspecify.annotations.Nullable;
 import tern.binding.Binding;
-import tern.tla.UserError;
-import tern.tla.support.Cleanup;
+import tern.support.Cleanup;
+import tern.support.UserError;
 
 /// The connection to Spark. A JVM has one, which lasts until it exits.
 final class SparkConnection {

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
 import tern.engine.text.Text;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The exact set of the states of one partition, as the keys of their [Block] entries. Not
 /// thread-safe.

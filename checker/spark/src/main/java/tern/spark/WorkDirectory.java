@@ -26,8 +26,8 @@ import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.LocalFileSystem;
 import org.apache.hadoop.fs.Path;
 import org.jspecify.annotations.Nullable;
-import tern.tla.UserError;
-import tern.tla.support.Excerpt;
+import tern.support.Excerpt;
+import tern.support.UserError;
 
 /// The stored levels of a search, in any file system that Hadoop supports.
 ///

@@ -16,7 +16,7 @@ import org.apache.spark.api.java.function.VoidFunction;
 import org.apache.spark.serializer.JavaSerializer;
 import org.apache.spark.serializer.KryoSerializer;
 import org.junit.jupiter.api.Test;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Tests the settings of a session, and its messages for bad input and failed jobs.
 final class SparkConnectionTest {

@@ -8,12 +8,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.NamedStep;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Value;
 import tern.engine.Internal;
 import tern.spec.LazyGraph.Edge;
 import tern.spec.LazyGraph.Node;
+import tern.tla.tlc.NamedStep;
 import tern.tla.trace.Fields;
 
 /// A finite behaviour of a [Spec], which a driver can replay.
@@ -51,7 +51,7 @@ public final class Behaviour {
   /// of Quint's `--mbt` do. The driver can observe only variables, and the code must take the
   /// recorded outcomes. A value that Quint has picked goes to the parameter of the same name.
   ///
-  /// @throws tern.tla.UserError if the file is no such trace
+  /// @throws tern.support.UserError if the file is no such trace
   public static Behaviour read(Path trace) {
     return StoredBehaviours.read(trace);
   }

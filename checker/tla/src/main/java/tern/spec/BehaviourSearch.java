@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import tern.checker.conform.MismatchLine;
 import tern.spec.LazyGraph.Edge;
 import tern.spec.LazyGraph.Node;
-import tern.tla.UserError;
-import tern.tla.support.Excerpt;
+import tern.support.Excerpt;
+import tern.support.UserError;
 
 /// Finds a path of a spec that has some recorded steps. A step may match several edges, so the
 /// search follows all of them, and chooses a path backwards from the end.

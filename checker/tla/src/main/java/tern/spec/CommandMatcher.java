@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.NamedStep;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
 import tern.engine.text.Text;
 import tern.spec.DriverClass.Command;
-import tern.tla.UserError;
-import tern.tla.support.Suggestions;
+import tern.support.Suggestions;
+import tern.support.UserError;
+import tern.tla.tlc.NamedStep;
 import tern.tla.trace.Fields;
 
 /// Chooses the call of a driver's method that performs a step of the spec. A method that does not

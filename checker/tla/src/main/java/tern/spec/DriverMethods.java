@@ -15,11 +15,11 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.conform.JavaValues;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
 import tern.engine.reflect.ClosedPackageException;
-import tern.tla.UserError;
+import tern.support.UserError;
+import tern.tla.translate.JavaValues;
 import tern.tla.wire.ActionSignature;
 
 /// The methods of a driver's class, which are found and called by reflection.

@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 import tern.checker.tlc.ActionCall;
 import tern.spec.LazyGraph.Edge;
 import tern.spec.LazyGraph.Node;
-import tern.tla.support.ActionWeights;
+import tern.tla.ActionWeights;
 
 /// Chooses the steps of one random behaviour.
 ///

@@ -10,17 +10,17 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Value;
 import tern.engine.Internal;
 import tern.engine.text.Text;
-import tern.tla.UserError;
+import tern.support.TextFiles;
+import tern.support.UserError;
 import tern.tla.load.SpecEvaluator;
 import tern.tla.log.LogOptions;
 import tern.tla.log.LogOptions.Matching;
-import tern.tla.support.TextFiles;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcSpec;
 
 /// A TLA+ spec against which ordinary Java code is tested.
 ///
@@ -53,7 +53,7 @@ import tern.tla.support.TextFiles;
 /// another action, as `Poll == Take \/ Refuse` does if `Remove` also has the branch `Take`. Tern
 /// may then give no warning that one method serves both `Take` and `Refuse`.
 ///
-/// Values are converted as [tern.checker.conform.ByName] describes. The code may take any outcome
+/// Values are converted as [tern.tla.translate.ByName] describes. The code may take any outcome
 /// that the spec allows for a call. A driver that does not fit the spec causes a [UserError], and
 /// so does a missing file.
 ///

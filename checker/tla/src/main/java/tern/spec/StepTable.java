@@ -13,7 +13,7 @@ import tern.checker.value.Value;
 import tern.engine.report.Paper;
 import tern.engine.text.Text;
 import tern.spec.LazyGraph.Edge;
-import tern.tla.support.Excerpt;
+import tern.support.Excerpt;
 
 /// Lays out the steps of a behaviour, with the changes of the spec's variables, in 100 columns.
 ///

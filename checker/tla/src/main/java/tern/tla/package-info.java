@@ -1,5 +1,5 @@
-/// [UserError], the exception for errors that the user can correct. The packages below read TLA+
-/// modules, configurations and traces, and run TLC. They are all internal, as is this one.
+/// The packages below read TLA+ modules, configurations and traces, and run TLC. This package has
+/// only the types that both Tern's JVM and TLC's use. All of them are internal.
 @NullMarked
 package tern.tla;
 

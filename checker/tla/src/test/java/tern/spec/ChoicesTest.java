@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Tests drivers of specs that choose a value inside an action.
 @Isolated // reads standard error

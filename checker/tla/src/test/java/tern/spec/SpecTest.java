@@ -25,12 +25,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Int;
 import tern.checker.value.Value;
-import tern.tla.UserError;
+import tern.support.UserError;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcSpec;
 import tern.tla.trace.Fields;
 
 @Isolated // one test counts the processes

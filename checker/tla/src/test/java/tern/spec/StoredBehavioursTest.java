@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Replays the trace files of Tern, TLC and Quint. An apostrophe stands for a quotation mark.
 @SuppressWarnings("unused") // the drivers' methods are found by reflection

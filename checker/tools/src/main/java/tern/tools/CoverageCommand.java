@@ -15,7 +15,7 @@ import tern.cli.command.ToolCommand;
 import tern.cli.command.Topic;
 import tern.cli.command.Topic.Heading;
 import tern.engine.text.Text;
-import tern.tla.support.StatusLine;
+import tern.support.StatusLine;
 import tern.tools.coverage.Coverage;
 import tern.tools.coverage.CoverageReport;
 import tern.tools.coverage.Matrix;

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import tern.cli.Main;
-import tern.tla.support.JavaLauncher;
+import tern.support.JavaLauncher;
 import tern.tools.coverage.AllModels;
 
 /// Tests the options and error handling of the maintainers' commands.

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
 import tern.tools.coverage.AllModels;
 
 @Tag("exhaustive")

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import tern.tla.UserError;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
+import tern.support.UserError;
 
 /// The class path from which a user's classes are loaded. It has the JVM's syntax: directories and
 /// jars, where `lib/*` stands for all jars in `lib`.

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import tern.binding.Installation;
-import tern.tla.support.Suggestions;
+import tern.support.Suggestions;
 
 /// The example protocols that come with Tern. A command takes them by a short name, in place of a
 /// class name.

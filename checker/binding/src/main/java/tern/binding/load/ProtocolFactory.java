@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import tern.engine.text.OneLine;
-import tern.tla.UserError;
-import tern.tla.support.Suggestions;
+import tern.support.Suggestions;
+import tern.support.UserError;
 
 /// Instantiates a user's protocol class. A record gets its components from `--set`, and those that
 /// are not set from its constructor without parameters. Any other class needs such a constructor.

@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.tlc.TlcException;
 import tern.engine.system.ExplorationException;
 import tern.engine.usercode.HangException;
 import tern.harness.UnboundedException;
-import tern.tla.UserError;
+import tern.support.UserError;
+import tern.tla.tlc.TlcException;
 
 /// Turns an exception thrown by a user's class into a one-line error with the source location.
 public final class UserCodeErrors {

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 import tern.binding.BooleanParser;
 import tern.binding.predicate.Relations.Relation;
 import tern.binding.predicate.Relations.Strings;
-import tern.checker.conform.ByName;
 import tern.checker.value.Value;
 import tern.engine.text.OneLine;
-import tern.tla.UserError;
-import tern.tla.support.Suggestions;
+import tern.support.Suggestions;
+import tern.support.UserError;
 import tern.tla.trace.ValueReader;
+import tern.tla.translate.ByName;
 
 /// Parses a predicate on the states of a user's class. Values are written in TLA+ syntax.
 ///

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import tern.checker.conform.ByName;
 import tern.checker.value.Bool;
 import tern.checker.value.Fn;
 import tern.checker.value.Int;
 import tern.checker.value.SetOf;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
-import tern.tla.UserError;
-import tern.tla.support.Excerpt;
-import tern.tla.support.Suggestions;
+import tern.support.Excerpt;
+import tern.support.Suggestions;
+import tern.support.UserError;
 import tern.tla.trace.Fields;
+import tern.tla.translate.ByName;
 
 /// Evaluates TLA+ operators on values. An operand of the wrong type is an error, as in TLC. A
 /// number that TLA+ does not have, such as 0.5, is a string that holds its text.

@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import tern.binding.load.ProtocolFactory;
-import tern.checker.conform.ByName;
 import tern.harness.Address;
 import tern.harness.World;
-import tern.tla.support.Suggestions;
+import tern.support.Suggestions;
+import tern.tla.translate.ByName;
 
 /// Finds misspelt strings in a predicate on the states of a user's class.
 public final class Spelling {

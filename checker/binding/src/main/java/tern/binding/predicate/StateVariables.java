@@ -11,15 +11,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.binding.spec.SpecMachine;
-import tern.checker.conform.ByName;
 import tern.checker.value.Fn;
 import tern.checker.value.SpecState;
 import tern.checker.value.Value;
 import tern.engine.text.OneLine;
 import tern.harness.Address;
 import tern.harness.World;
-import tern.tla.UserError;
-import tern.tla.support.Suggestions;
+import tern.support.Suggestions;
+import tern.support.UserError;
+import tern.tla.translate.ByName;
 
 /// A state of a user's class, translated to a TLA+ record when a variable is first read. Not
 /// thread-safe.

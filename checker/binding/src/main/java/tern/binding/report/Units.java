@@ -1,7 +1,7 @@
 package tern.binding.report;
 
 import tern.engine.text.Text;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Formats numbers, sizes and durations for display.
 public final class Units {

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.tlc.TlcException;
 import tern.checker.value.Bool;
 import tern.checker.value.SpecState;
 import tern.checker.value.Value;
 import tern.tla.load.SpecEvaluator;
+import tern.tla.tlc.TlcException;
 
 /// Evaluates the invariants and the constraints of a spec, all in one request to TLC, and caches
 /// the results for recent states. This class is thread-safe.

@@ -2,7 +2,7 @@ package tern.binding.spec;
 
 import java.util.function.Supplier;
 import tern.checker.engine.InvalidProtocolException;
-import tern.checker.tlc.TlcException;
+import tern.tla.tlc.TlcException;
 import tern.tla.wire.Fault;
 
 /// Converts the failures of TLC to those of a protocol.

@@ -17,7 +17,6 @@ import tern.binding.load.ClassPath;
 import tern.binding.load.ProtocolFactory;
 import tern.checker.conform.ComparisonOptions;
 import tern.checker.engine.NodeSystem;
-import tern.checker.tlc.TlcJar;
 import tern.engine.declare.PropertyLists;
 import tern.engine.explore.Limits;
 import tern.engine.run.LimitAdvice;
@@ -28,7 +27,8 @@ import tern.harness.Check;
 import tern.harness.Fault;
 import tern.harness.Promises;
 import tern.harness.Result;
-import tern.tla.UserError;
+import tern.support.UserError;
+import tern.tla.tlc.TlcJar;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceReplay;
 

@@ -16,7 +16,6 @@ import tern.binding.report.JUnitXml;
 import tern.binding.report.PropertyCase;
 import tern.binding.report.PropertyCase.Outcome;
 import tern.checker.conform.ComparisonOptions;
-import tern.checker.tlc.TlcJar;
 import tern.engine.explore.Limits;
 import tern.engine.report.Paper;
 import tern.engine.text.Doubt;
@@ -25,7 +24,8 @@ import tern.engine.text.Plain;
 import tern.engine.warn.Judgement;
 import tern.harness.Result;
 import tern.harness.Verdict;
-import tern.tla.UserError;
+import tern.support.UserError;
+import tern.tla.tlc.TlcJar;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The result of `tern check` for a user's class: the verdicts on its properties, and the

@@ -26,8 +26,8 @@ import tern.harness.Fault;
 import tern.harness.Fuzz;
 import tern.harness.Property;
 import tern.harness.Unreliable;
-import tern.tla.UserError;
-import tern.tla.support.OutputFile;
+import tern.support.OutputFile;
+import tern.support.UserError;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 

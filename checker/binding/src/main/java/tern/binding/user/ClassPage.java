@@ -10,7 +10,7 @@ import tern.binding.TraceView;
 import tern.engine.serve.PageGraph;
 import tern.engine.serve.StepNotEnabledException;
 import tern.engine.serve.TooLargeForPageException;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The browser page for a user's class: its heading, its graph, and the address to open.

@@ -15,7 +15,7 @@ import tern.checker.value.SpecState;
 import tern.engine.serve.PageGoal;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// A predicate that a user writes on a class or spec. It may name the state's variables, the
 /// properties, and a spec's parameterless operators.

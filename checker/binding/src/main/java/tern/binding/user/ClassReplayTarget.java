@@ -9,7 +9,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.binding.spec.SpecMachine;
-import tern.checker.conform.ByName;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.value.SpecState;
@@ -20,6 +19,7 @@ import tern.tla.trace.NamedCall;
 import tern.tla.trace.ReplayTarget;
 import tern.tla.trace.Trace;
 import tern.tla.trace.ValuePath;
+import tern.tla.translate.ByName;
 
 /// Adapts a user's class to the [ReplayTarget] interface, so that traces can be replayed on it. The
 /// adapter only moves forwards, with [#follow].

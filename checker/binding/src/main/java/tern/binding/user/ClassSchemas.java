@@ -8,8 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import tern.binding.load.ProtocolFactory;
-import tern.checker.conform.ByName;
-import tern.checker.conform.ContainerKind;
 import tern.checker.value.SetOf;
 import tern.checker.value.SpecState;
 import tern.checker.value.Str;
@@ -17,6 +15,8 @@ import tern.harness.Address;
 import tern.harness.World;
 import tern.tla.trace.Fields;
 import tern.tla.trace.ValueSchema;
+import tern.tla.translate.ByName;
+import tern.tla.translate.ContainerKind;
 
 /// Describes the structure ([ValueSchema]) that the values of a Java type have in TLA+, as
 /// translated by [ByName]. Where a record type contains itself, the inner occurrence is described

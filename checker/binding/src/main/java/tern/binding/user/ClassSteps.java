@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import tern.checker.conform.ByName;
 import tern.checker.engine.Step;
 import tern.checker.value.SpecState;
 import tern.checker.value.Value;
@@ -15,6 +14,7 @@ import tern.harness.World;
 import tern.tla.trace.NamedCall;
 import tern.tla.trace.Trace;
 import tern.tla.trace.ValuePath;
+import tern.tla.translate.ByName;
 
 /// Translates the states and events of a user's class to the TLA+ values and action calls that
 /// traces contain.

@@ -14,8 +14,8 @@ import tern.binding.JavaSources;
 import tern.binding.load.ProtocolFactory;
 import tern.engine.text.Plain;
 import tern.harness.Fault;
-import tern.tla.UserError;
-import tern.tla.support.OutputFile;
+import tern.support.OutputFile;
+import tern.support.UserError;
 
 /// Generates a JUnit test that replays the steps of a violation on a user's class.
 ///

@@ -18,7 +18,7 @@ import tern.engine.serve.StepNotEnabledException;
 import tern.engine.serve.TooLargeForPageException;
 import tern.engine.usercode.HangException;
 import tern.engine.usercode.Watchdog;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Computes the steps of a user's protocol, and runs searches, when the browser page asks for them.

@@ -16,7 +16,6 @@ import tern.binding.spec.SpecRequests;
 import tern.checker.conform.ComparisonOptions;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
-import tern.checker.tlc.TlcJar;
 import tern.checker.value.SpecState;
 import tern.engine.explore.Limits;
 import tern.engine.report.TraceEnd;
@@ -27,9 +26,10 @@ import tern.engine.text.Warning;
 import tern.engine.warn.Skips;
 import tern.harness.Check;
 import tern.harness.Fault;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.load.LeftOutParts;
 import tern.tla.load.SpecEvaluator;
+import tern.tla.tlc.TlcJar;
 
 /// The binding of a user's TLA+ spec, which TLC evaluates.
 public final class SpecBinding extends UserBinding {

@@ -27,7 +27,7 @@ import tern.engine.warn.Skips;
 import tern.harness.Property;
 import tern.harness.Result;
 import tern.harness.Violation;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.load.ConstrainedLiveness;
 import tern.tla.load.TemporalCheck;
 import tern.tla.load.TemporalCheck.Answer;

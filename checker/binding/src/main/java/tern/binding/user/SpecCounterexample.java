@@ -8,13 +8,13 @@ import tern.binding.spec.SpecMachine;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.SpecState;
 import tern.engine.report.TraceEnd;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.harness.Violation;
+import tern.tla.tlc.Behaviour;
 
 /// TLC's counterexample to a `PROPERTY` of a spec, with the steps named as in the search.
 record SpecCounterexample(Violation<Object, Object> violation, TraceView view) {

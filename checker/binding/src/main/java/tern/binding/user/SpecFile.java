@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.binding.load.Examples;
 import tern.binding.load.SourceFile;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.syntax.Declaration;
 import tern.tla.syntax.Declaration.Kind;
 import tern.tla.syntax.ParsedSpec;

@@ -12,7 +12,7 @@ import tern.engine.text.Warning;
 import tern.engine.warn.Skips;
 import tern.harness.Fault;
 import tern.harness.Property;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// A TLA+ spec, prepared for the fuzzer.
 final class SpecFuzzTarget extends ClassFuzzTarget {

@@ -11,8 +11,8 @@ import tern.checker.conform.Side;
 import tern.checker.value.Fn;
 import tern.checker.value.Value;
 import tern.engine.explore.Limits;
-import tern.tla.UserError;
-import tern.tla.support.Suggestions;
+import tern.support.Suggestions;
+import tern.support.UserError;
 import tern.tla.trace.NamedCall;
 
 /// Detects that a TLA+ module does not belong to a user's class, because their variables or actions

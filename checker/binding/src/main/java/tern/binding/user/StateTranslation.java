@@ -3,11 +3,11 @@ package tern.binding.user;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import tern.checker.conform.ByName;
 import tern.checker.value.Value;
 import tern.harness.SpecMapping;
 import tern.harness.Walk;
 import tern.tla.trace.Trace;
+import tern.tla.translate.ByName;
 
 /// Translates the states of a user's class to TLA+ values in the way in which one trace has them.
 @FunctionalInterface

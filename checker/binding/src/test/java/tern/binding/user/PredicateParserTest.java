@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.binding.predicate.PredicateParser;
 import tern.binding.predicate.StateVariables;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 class PredicateParserTest {
   private record Client(boolean asking, int left) {}

@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
-import tern.tla.support.Suggestions;
+import tern.support.Suggestions;
 
 /// Encodes an enum constant as the string that its `toString` returns.
 final class EnumCodec implements Codec {

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
 import tern.kernel.Event;
-import tern.tla.support.ReadOnly;
+import tern.support.ReadOnly;
 
 /// Converts kernel events to and from actions of the spec. The name of the event's class is the
 /// action's name, and its components are the action's parameters, in order.

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import tern.checker.value.Str;
 import tern.checker.value.Value;
 import tern.checker.value.ValueJson;
-import tern.tla.support.Excerpt;
+import tern.support.Excerpt;
 import tools.jackson.databind.JsonNode;
 
 /// Reads the JSON of a log, without knowledge of the types that it stands for.

@@ -25,9 +25,9 @@ import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shape;
 import tern.kernel.cluster.Shapes;
-import tern.tla.support.Excerpt;
-import tern.tla.support.ReadOnly;
-import tern.tla.support.Suggestions;
+import tern.support.Excerpt;
+import tern.support.ReadOnly;
+import tern.support.Suggestions;
 import tern.tla.trace.Fields;
 
 /// Builds a kernel [Model] from the constants of a TLC configuration. Only the constant `Shape` is

@@ -17,7 +17,7 @@ import tern.kernel.Assertion;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
-import tern.tla.support.Suggestions;
+import tern.support.Suggestions;
 import tern.tla.trace.NamedCall;
 import tern.tla.trace.RecordedStep;
 import tern.tla.trace.Trace;

@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tern.ceph.model.file.Manifest;
 import tern.kernel.Repair;
-import tern.tla.UserError;
-import tern.tla.support.Suggestions;
+import tern.support.Suggestions;
+import tern.support.UserError;
 
 /// The contents of `spec/findings.json`: all findings, and the evidence that each repair is needed.
 ///
@@ -79,8 +79,8 @@ public record Findings(
     return read(spec.resolve("findings.json"), Manifest.read(spec.resolve("models/manifest.json")));
   }
 
-  /// Reads a findings file. Throws a [tern.tla.UserError] with `file:line:column:` if the file is
-  /// malformed, or if a finding has no `seedLines` and `manifest` does not list its violation.
+  /// Reads a findings file. Throws a [tern.support.UserError] with `file:line:column:` if the file
+  /// is malformed, or if a finding has no `seedLines` and `manifest` does not list its violation.
   public static Findings read(Path file, Manifest manifest) {
     return FindingsReader.read(file, manifest);
   }

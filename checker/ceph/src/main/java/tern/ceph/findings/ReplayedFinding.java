@@ -14,7 +14,7 @@ import tern.checker.engine.Step;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.trace.TraceFormatException;
 import tern.tla.trace.TraceReplay;
 import tern.tla.trace.ValuePath;

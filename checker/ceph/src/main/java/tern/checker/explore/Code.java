@@ -13,7 +13,7 @@ import tern.ceph.codec.ClusterCodec;
 import tern.checker.value.Value;
 import tern.engine.explore.Explorer;
 import tern.kernel.Kernel;
-import tern.tla.support.Sha256;
+import tern.support.Sha256;
 
 /// Identifies the version of the code that determines which states are reachable, and how they are
 /// numbered and encoded. A checkpoint is resumed only by the version that wrote it.

@@ -27,7 +27,7 @@ import tern.kernel.cluster.Budget.Kind;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.session.Client;
-import tern.tla.support.Sha256;
+import tern.support.Sha256;
 
 /// Generates the source of a JUnit test class that replays traces with [Scenario]. The methods are
 /// written first, and collect the imports and constants that they use; the class is then assembled

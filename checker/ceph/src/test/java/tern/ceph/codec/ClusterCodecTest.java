@@ -6,13 +6,13 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.explore.ClusterSystem;
-import tern.checker.tlc.SpecService;
-import tern.checker.tlc.TlcJar;
 import tern.checker.value.Diff;
 import tern.engine.explore.ExploreProgress;
 import tern.engine.explore.Explorer;
 import tern.engine.explore.Limits;
 import tern.kernel.cluster.Cluster;
+import tern.tla.tlc.SpecService;
+import tern.tla.tlc.TlcJar;
 
 class ClusterCodecTest {
   @Test

@@ -27,7 +27,7 @@ import tern.ceph.trace.format.TraceFile;
 import tern.ceph.trace.shrink.KernelViolation;
 import tern.kernel.Repair;
 import tern.kernel.cluster.Model;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.trace.TraceReplay;
 
 final class FindingsTest {

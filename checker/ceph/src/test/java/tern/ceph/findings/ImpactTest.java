@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tern.ceph.codec.SmallModel;
 import tern.ceph.model.file.Manifest;
 import tern.kernel.Assertion;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 

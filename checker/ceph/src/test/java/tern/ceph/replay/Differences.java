@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.value.Diff;
 import tern.checker.value.Difference;
 import tern.checker.value.Value;
-import tern.tla.support.Excerpt;
+import tern.support.Excerpt;
 
 /// The details of a [Mismatch], as indented lines that each begin with a line break.
 final class Differences {

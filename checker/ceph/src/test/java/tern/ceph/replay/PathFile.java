@@ -17,8 +17,8 @@ import tern.ceph.trace.describe.Actions;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
 import tern.kernel.Event;
-import tern.tla.UserError;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
+import tern.support.UserError;
 
 /// Reads and writes a `.paths` file, which has the paths of one model.
 ///

@@ -11,8 +11,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import tern.ceph.codec.SmallModel;
-import tern.checker.tlc.SpecOutline;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
+import tern.tla.tlc.SpecOutline;
 
 /// Finds where spec and kernel define an action or a property, which has one name in both. The
 /// fault may lie in any operator or method that this definition calls.

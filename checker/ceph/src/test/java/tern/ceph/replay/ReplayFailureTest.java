@@ -33,7 +33,7 @@ import tern.kernel.cluster.Model;
 import tern.kernel.cluster.Shape;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Tests that the replay finds, shrinks and reports a mismatch. The kernel gets another repair or
 /// budget than the spec.

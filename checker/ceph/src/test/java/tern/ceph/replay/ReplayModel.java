@@ -17,9 +17,9 @@ import tern.checker.value.Value;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
+import tern.support.Cleanup;
+import tern.support.OutputFile;
 import tern.tla.config.Config;
-import tern.tla.support.Cleanup;
-import tern.tla.support.OutputFile;
 
 /// One model, as TLC and the kernel each need it.
 ///

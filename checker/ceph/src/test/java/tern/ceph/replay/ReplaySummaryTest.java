@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 import tern.ceph.codec.SmallModel;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
 
 /// Checks the manual's sample of the replay's output, which no command prints.
 final class ReplaySummaryTest {

@@ -8,12 +8,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tern.ceph.codec.SmallModel;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.SpecService;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcSpec;
 import tern.checker.value.Value;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
+import tern.tla.tlc.SpecService;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcSpec;
 
 /// One TLC process that evaluates the spec for one model after another. It ends with this JVM. It
 /// is not thread-safe, so a JUnit test needs the resource lock [#LOCK].

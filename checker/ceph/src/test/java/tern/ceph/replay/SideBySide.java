@@ -19,7 +19,6 @@ import tern.ceph.codec.EventCodec;
 import tern.ceph.replay.ReplayPath.Kind;
 import tern.ceph.trace.describe.Actions;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Value;
 import tern.kernel.Event;
@@ -28,6 +27,7 @@ import tern.kernel.cluster.Cluster.Outcome;
 import tern.kernel.cluster.Enabled;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
+import tern.tla.tlc.TlcException;
 
 /// Takes the steps of one path in the spec and in the kernel, and throws a [Mismatch] at the first
 /// difference. Each side computes a state from its own previous state.

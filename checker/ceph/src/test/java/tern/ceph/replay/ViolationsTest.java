@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import tern.ceph.codec.ClusterCodec;
 import tern.ceph.codec.ModelCodec;
-import tern.checker.tlc.SpecService;
 import tern.checker.value.Value;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Broken;
 import tern.kernel.invariant.BrokenStep;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
+import tern.tla.tlc.SpecService;
 
 /// Compares the properties of spec and kernel where they are false. Most are true in every
 /// reachable state, so no other comparison would notice if the spec's were trivially true.

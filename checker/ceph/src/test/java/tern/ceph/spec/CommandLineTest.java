@@ -23,14 +23,14 @@ import tern.ceph.codec.ModelCodec;
 import tern.ceph.model.file.Manifest;
 import tern.ceph.model.file.Manifest.Protocol;
 import tern.ceph.model.file.Manifest.Size;
-import tern.checker.tlc.TlcJar;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.kernel.invariant.Property.Kind;
+import tern.support.Cleanup;
+import tern.support.JavaLauncher;
 import tern.testing.Sharded;
 import tern.tla.config.Config;
-import tern.tla.support.Cleanup;
-import tern.tla.support.JavaLauncher;
+import tern.tla.tlc.TlcJar;
 
 /// Tests that the models run from TLC's own command line, as the module `MCMigration` describes.
 ///

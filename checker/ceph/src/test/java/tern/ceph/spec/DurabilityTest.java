@@ -14,14 +14,14 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcOptions;
-import tern.checker.tlc.TlcResult;
-import tern.checker.tlc.TlcRun;
-import tern.checker.tlc.TlcSpec;
-import tern.checker.tlc.Verdict;
 import tern.testing.Sharded;
 import tern.tla.config.Config;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcOptions;
+import tern.tla.tlc.TlcResult;
+import tern.tla.tlc.TlcRun;
+import tern.tla.tlc.TlcSpec;
+import tern.tla.tlc.Verdict;
 
 /// Tests with TLC that an acknowledged update survives migrations and crashes (`AcknowledgedInv`).
 ///

@@ -12,12 +12,12 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tern.ceph.verify.liveness.FairSource;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcPool;
-import tern.checker.tlc.TlcResult;
-import tern.checker.tlc.Verdict;
 import tern.testing.Sharded;
 import tern.tla.config.Config;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcPool;
+import tern.tla.tlc.TlcResult;
+import tern.tla.tlc.Verdict;
 
 /// Tests with TLC that the liveness properties hold on small models, and that each fairness
 /// assumption is necessary.

@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 import tern.ceph.model.file.ModelFile;
-import tern.checker.tlc.TlcSpec;
 import tern.kernel.Repair;
 import tern.tla.config.Config;
+import tern.tla.tlc.TlcSpec;
 
 /// Loads the spec and its models, for tests that run TLC.
 final class Specs {

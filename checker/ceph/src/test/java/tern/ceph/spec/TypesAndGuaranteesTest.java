@@ -14,13 +14,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tern.ceph.model.file.Manifest;
 import tern.ceph.model.file.Manifest.Protocol;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcOptions;
-import tern.checker.tlc.TlcRun;
-import tern.checker.tlc.TlcSpec;
-import tern.checker.tlc.Verdict;
 import tern.testing.TestSeed;
 import tern.tla.config.Config;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcOptions;
+import tern.tla.tlc.TlcRun;
+import tern.tla.tlc.TlcSpec;
+import tern.tla.tlc.Verdict;
 
 /// Checks the modules `MigrationTypes` and `Guarantees` with TLC. A run checks the types on a
 /// random shard of the small models; `-Dtypes.shards=1` takes all.

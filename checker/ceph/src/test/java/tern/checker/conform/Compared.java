@@ -1,9 +1,10 @@
 package tern.checker.conform;
 
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcPool;
-import tern.checker.tlc.TlcSpec;
 import tern.engine.explore.StateGraph;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcPool;
+import tern.tla.tlc.TlcSpec;
+import tern.tla.translate.Translation;
 
 /// Runs a complete comparison of a state graph with a spec.
 final class Compared {

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Step;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.TlcSpec;
 import tern.checker.value.Value;
 import tern.engine.explore.ExploreProgress;
 import tern.engine.explore.Explorer;
@@ -30,6 +29,8 @@ import tern.engine.explore.Jugs.Water;
 import tern.engine.explore.Limits;
 import tern.engine.system.Question;
 import tern.harness.StateMachine;
+import tern.tla.tlc.TlcSpec;
+import tern.tla.translate.Translation;
 
 /// Tests the graph comparison on the water jug puzzle, with bugs injected into its Java version or
 /// its TLA+ version.

@@ -12,13 +12,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import tern.ceph.codec.SmallModel;
 import tern.checker.explore.ClusterSystem;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcPool;
 import tern.engine.explore.ExploreProgress;
 import tern.engine.explore.Explorer;
 import tern.engine.explore.Limits;
 import tern.kernel.KillPoint;
 import tern.testing.Sharded;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcPool;
 
 /// Tests that the kernel and the spec have the same state graph when a rank crashes at each kill
 /// point.

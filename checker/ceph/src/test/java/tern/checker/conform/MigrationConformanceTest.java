@@ -26,6 +26,7 @@ import tern.engine.explore.Limits;
 import tern.kernel.Event;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Cluster;
+import tern.tla.translate.Translation;
 
 /// Tests the graph comparison on the migration protocol, with bugs injected into the kernel or the
 /// spec.

@@ -2,9 +2,9 @@ package tern.ceph.codec;
 
 import java.nio.file.Path;
 import java.util.TreeMap;
-import tern.checker.tlc.TlcSpec;
 import tern.checker.value.Value;
 import tern.kernel.cluster.Model;
+import tern.tla.tlc.TlcSpec;
 
 /// Builds small models for tests from a shape and bounds. Each bound is 0 by default.
 public record SmallModel(TreeMap<String, Value> constants) {

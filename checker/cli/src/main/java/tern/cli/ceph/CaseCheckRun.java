@@ -16,7 +16,6 @@ import tern.ceph.verify.check.ReportJson;
 import tern.ceph.verify.check.ReportTable;
 import tern.ceph.verify.check.ReportText;
 import tern.ceph.verify.check.TlcUse;
-import tern.checker.tlc.TlcJar;
 import tern.cli.command.Subcommand;
 import tern.cli.html.Browser;
 import tern.cli.html.PageHint;
@@ -25,7 +24,8 @@ import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
 import tern.engine.warn.Judgement;
-import tern.tla.support.StatusLine;
+import tern.support.StatusLine;
+import tern.tla.tlc.TlcJar;
 
 /// A run of `tern check` on models of Ceph. It checks the cases in parallel, and prints their
 /// reports.

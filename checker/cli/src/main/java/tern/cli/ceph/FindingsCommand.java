@@ -25,8 +25,8 @@ import tern.lab.report.Advice;
 import tern.lab.report.BugReport;
 import tern.lab.report.FindingsList;
 import tern.lab.report.FindingsText;
-import tern.tla.UserError;
-import tern.tla.support.StatusLine;
+import tern.support.StatusLine;
+import tern.support.UserError;
 
 /// The command `tern findings`, which lists, shows or regenerates the counterexamples found in the
 /// model of Ceph.

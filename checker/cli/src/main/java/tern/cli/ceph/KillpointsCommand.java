@@ -19,8 +19,8 @@ import tern.cli.command.Topic.Heading;
 import tern.engine.text.Text;
 import tern.harness.Verdict;
 import tern.kernel.cluster.Model;
-import tern.tla.UserError;
-import tern.tla.support.StatusLine;
+import tern.support.StatusLine;
+import tern.support.UserError;
 
 /// The command `tern killpoints`, which shows which server owns a subtree after crashes during its
 /// migration. A kill point is a place in Ceph's migration code where a test can crash the exporting

@@ -14,7 +14,7 @@ import tern.ceph.verify.liveness.FairSource;
 import tern.ceph.verify.liveness.LivenessReport;
 import tern.cli.html.PageHint;
 import tern.engine.warn.Judgement;
-import tern.tla.support.FoundSoFar;
+import tern.support.FoundSoFar;
 
 /// The report of `tern liveness` on several of Ceph's models, with a line for each.
 ///

@@ -44,8 +44,8 @@ import tern.engine.report.Paper;
 import tern.harness.Result;
 import tern.harness.Verdict;
 import tern.kernel.Repair;
-import tern.tla.UserError;
-import tern.tla.support.OutputFile;
+import tern.support.OutputFile;
+import tern.support.UserError;
 
 /// The command `tern check`, which model-checks a TLA+ spec and its Java version, and compares
 /// them. It hands models of Ceph to [CaseCheckRun], and a user's class to [ClassCheck].

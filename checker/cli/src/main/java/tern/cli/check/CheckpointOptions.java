@@ -30,10 +30,10 @@ import tern.engine.store.CheckpointFile;
 import tern.engine.text.Shell;
 import tern.engine.text.Text;
 import tern.harness.Check;
-import tern.tla.UserError;
-import tern.tla.support.Cleanup;
-import tern.tla.support.FilesInUse;
-import tern.tla.support.OutputFile;
+import tern.support.Cleanup;
+import tern.support.FilesInUse;
+import tern.support.OutputFile;
+import tern.support.UserError;
 
 /// The options of `tern explore` that save an exploration to a checkpoint file and resume it.
 ///

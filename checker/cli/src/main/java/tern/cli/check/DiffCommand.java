@@ -28,7 +28,7 @@ import tern.engine.diff.GraphDiff;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
 import tern.harness.Verdict;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.trace.TraceHeader;
 
 /// The command `tern diff`, which compares the state graphs of two variants of a protocol.

@@ -11,7 +11,7 @@ import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.harness.Promises;
 import tern.harness.Property;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The option `--drop-stale`.
 final class DropStaleOption {

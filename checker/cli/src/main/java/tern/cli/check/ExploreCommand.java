@@ -35,8 +35,8 @@ import tern.engine.text.Text;
 import tern.engine.text.Warning;
 import tern.harness.Result;
 import tern.harness.Verdict;
-import tern.tla.UserError;
-import tern.tla.support.OutputFile;
+import tern.support.OutputFile;
+import tern.support.UserError;
 
 /// The command `tern explore`, which checks the safety properties of a model in Java, without TLC.
 @Command(

@@ -13,7 +13,7 @@ import tern.engine.explore.EarlyStop;
 import tern.engine.explore.Limits;
 import tern.engine.explore.Stop;
 import tern.engine.text.Text;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The options of `tern explore` that limit the states, the depth, the time and the memory.
 final class ExploreLimits {

@@ -7,7 +7,7 @@ import tern.binding.report.ResidentSet;
 import tern.binding.report.Units;
 import tern.engine.explore.ExploreProgress;
 import tern.engine.text.Text;
-import tern.tla.support.StatusLine;
+import tern.support.StatusLine;
 
 /// The terminal line that shows the progress of an exploration.
 final class ExploreStatus implements ExploreProgress {

@@ -30,8 +30,8 @@ import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
 import tern.harness.Verdict;
-import tern.tla.UserError;
-import tern.tla.support.OutputFile;
+import tern.support.OutputFile;
+import tern.support.UserError;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /// The command `tern find`, which searches for a shortest trace to a state that satisfies a

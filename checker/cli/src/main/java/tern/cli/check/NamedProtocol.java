@@ -9,8 +9,8 @@ import tern.ceph.model.file.Manifest.Protocol;
 import tern.ceph.model.file.Repairs;
 import tern.ceph.trace.format.EnabledRepairs;
 import tern.kernel.Repair;
-import tern.tla.UserError;
-import tern.tla.support.Suggestions;
+import tern.support.Suggestions;
+import tern.support.UserError;
 import tern.tla.trace.TraceHeader;
 
 /// A variant of the protocol, written as one command-line word. `seed` has no repairs and `sound`

@@ -18,8 +18,8 @@ import tern.ceph.model.file.Manifest.Protocol;
 import tern.ceph.model.file.ModelPath;
 import tern.checker.explore.Code;
 import tern.cli.command.ModelOptions;
-import tern.tla.UserError;
-import tern.tla.support.Excerpt;
+import tern.support.Excerpt;
+import tern.support.UserError;
 import tern.tla.trace.TraceHeader;
 
 /// The model of a checkpoint, rebuilt from the metadata that the checkpoint stores.

@@ -10,9 +10,9 @@ import tern.cli.command.Topic;
 import tern.cli.command.Topic.Heading;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
-import tern.tla.UserError;
-import tern.tla.support.Cleanup;
-import tern.tla.support.StatusLine;
+import tern.support.Cleanup;
+import tern.support.StatusLine;
+import tern.support.UserError;
 
 /// The options that run `tern explore` on Spark.
 final class SparkExploreOptions {

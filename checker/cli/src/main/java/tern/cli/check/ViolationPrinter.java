@@ -12,8 +12,8 @@ import tern.engine.run.CheckListener;
 import tern.harness.Check;
 import tern.harness.Result;
 import tern.harness.Violation;
-import tern.tla.support.FoundSoFar;
-import tern.tla.support.StatusLine;
+import tern.support.FoundSoFar;
+import tern.support.StatusLine;
 
 /// Shows the progress of a check, and prints each violation as soon as it is known.
 final class ViolationPrinter<S, E> implements CheckListener<S, E> {

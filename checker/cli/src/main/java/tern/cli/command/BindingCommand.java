@@ -18,7 +18,7 @@ import tern.cli.command.AppliesTo.ProtocolKind;
 import tern.cli.command.Topic.Heading;
 import tern.engine.text.Warning;
 import tern.engine.warn.Judgement;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.trace.TraceHeader;
 import tools.jackson.databind.node.JsonNodeFactory;
 

@@ -11,8 +11,8 @@ import tern.ceph.model.file.Manifest.Protocol;
 import tern.ceph.model.file.Repairs;
 import tern.engine.text.Text;
 import tern.kernel.Repair;
-import tern.tla.UserError;
-import tern.tla.support.Suggestions;
+import tern.support.Suggestions;
+import tern.support.UserError;
 
 /// Parsers for option values, with error messages that do not mention Java types.
 public final class Converters {

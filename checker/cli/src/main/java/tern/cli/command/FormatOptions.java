@@ -15,8 +15,8 @@ import tern.cli.html.Browser;
 import tern.cli.html.PageFile;
 import tern.cli.html.PageHint;
 import tern.engine.report.Paper;
-import tern.tla.UserError;
-import tern.tla.support.OutputFile;
+import tern.support.OutputFile;
+import tern.support.UserError;
 
 /// The options `--format`, `--output` and `--width` of the commands that print a trace.
 public final class FormatOptions {

@@ -5,7 +5,7 @@ import tern.binding.Binding;
 import tern.binding.FuzzTarget;
 import tern.engine.warn.Skips;
 import tern.harness.Fault;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The protocol that one run of `tern fuzz` works on, with the goal and the faults of that run.
 ///

@@ -4,7 +4,7 @@ import tern.ceph.CephBinding;
 import tern.ceph.fuzz.generated.ClusterSize;
 import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Model;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.trace.TraceHeader;
 
 /// Creates the model of a generated cluster.

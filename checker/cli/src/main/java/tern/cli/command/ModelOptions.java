@@ -29,8 +29,8 @@ import tern.engine.text.Plain;
 import tern.engine.text.Warning;
 import tern.engine.warn.Judgement;
 import tern.kernel.Repair;
-import tern.tla.UserError;
-import tern.tla.support.FilesInUse;
+import tern.support.FilesInUse;
+import tern.support.UserError;
 import tern.tla.trace.TraceHeader;
 
 /// The options `--protocol`, `--repair` and `--set` of the commands that take a model. They own the

@@ -6,13 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.regex.Pattern;
 import tern.binding.Installation;
 import tern.binding.TraceView;
-import tern.checker.tlc.ModuleNames;
-import tern.tla.UserError;
+import tern.support.FilesInUse;
+import tern.support.OutputFile;
+import tern.support.TextFiles;
+import tern.support.UserError;
 import tern.tla.config.Config;
 import tern.tla.config.Config.Behaviours.Specification;
-import tern.tla.support.FilesInUse;
-import tern.tla.support.OutputFile;
-import tern.tla.support.TextFiles;
+import tern.tla.tlc.ModuleNames;
 
 /// The output files of `--format tla`: the trace as a module `NAME.tla`, and beside it the
 /// `NAME.cfg` with which TLC checks that module.

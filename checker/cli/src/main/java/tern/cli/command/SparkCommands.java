@@ -8,7 +8,7 @@ import tern.engine.explore.StateGraph;
 import tern.engine.fuzz.RemoteBatch;
 import tern.engine.warn.Skips;
 import tern.harness.Fault;
-import tern.tla.support.StatusLine;
+import tern.support.StatusLine;
 
 /// The parts of commands that run on Apache Spark. The optional module `spark` provides them
 /// through [java.util.ServiceLoader], so that this module does not depend on Spark.

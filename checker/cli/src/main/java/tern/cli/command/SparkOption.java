@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import tern.cli.command.AppliesTo.ProtocolKind;
 import tern.cli.command.Topic.Heading;
 import tern.engine.fuzz.RemoteBatch;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The option `--spark`.
 public final class SparkOption {

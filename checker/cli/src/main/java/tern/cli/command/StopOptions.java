@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import tern.cli.command.Topic.Heading;
 import tern.engine.explore.EarlyStop;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The options that stop a search at its first violation, or at a depth.
 public final class StopOptions {

@@ -13,7 +13,7 @@ import tern.binding.Detail;
 import tern.engine.text.OneLine;
 import tern.engine.warn.Judgement;
 import tern.harness.Verdict;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// A command of `tern`, with its output streams and the options that the user gave.
 @Command(footerHeading = "%nExamples:%n")

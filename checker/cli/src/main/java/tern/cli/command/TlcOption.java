@@ -3,9 +3,9 @@ package tern.cli.command;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import tern.checker.tlc.TlcJar;
 import tern.cli.command.Topic.Heading;
-import tern.tla.support.FilesInUse;
+import tern.support.FilesInUse;
+import tern.tla.tlc.TlcJar;
 
 /// The option `--tlc`, which selects the TLC jar to run.
 public final class TlcOption {

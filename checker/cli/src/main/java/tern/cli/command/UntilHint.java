@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import tern.tla.support.StatusLine;
+import tern.support.StatusLine;
 
 /// Names `--until first` on standard error, once, if a search is still running a second after its
 /// first violation.

@@ -6,7 +6,7 @@ import picocli.CommandLine.Option;
 import tern.binding.Binding;
 import tern.cli.command.AppliesTo.ProtocolKind;
 import tern.cli.command.Topic.Heading;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.trace.ValuePath;
 
 /// The options `--waiting` and `--at` of the commands that print a trace. With `--waiting`, a

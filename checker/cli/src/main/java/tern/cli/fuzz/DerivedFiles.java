@@ -14,8 +14,8 @@ import tern.cli.html.PageFile;
 import tern.engine.shrink.ShrunkViolation;
 import tern.engine.text.OneLine;
 import tern.engine.usercode.OptionalWork;
-import tern.tla.UserError;
-import tern.tla.support.OutputFile;
+import tern.support.OutputFile;
+import tern.support.UserError;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Writes a JUnit test and an HTML page beside each trace that the fuzzer has saved. Both can be

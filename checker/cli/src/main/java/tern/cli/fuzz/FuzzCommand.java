@@ -44,9 +44,9 @@ import tern.cli.html.PageFile;
 import tern.engine.fuzz.CampaignSettings;
 import tern.engine.warn.Judgement;
 import tern.harness.Verdict;
-import tern.tla.UserError;
-import tern.tla.support.OutputFile;
-import tern.tla.support.TextFiles;
+import tern.support.OutputFile;
+import tern.support.TextFiles;
+import tern.support.UserError;
 import tern.tla.trace.TraceHeader;
 
 /// The command `tern fuzz`, which searches for violations by running a protocol's steps in random

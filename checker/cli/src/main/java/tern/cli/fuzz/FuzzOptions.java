@@ -20,9 +20,9 @@ import tern.cli.command.Topic.Heading;
 import tern.engine.explore.Limits;
 import tern.engine.fuzz.CampaignSettings;
 import tern.harness.Fault;
-import tern.tla.UserError;
-import tern.tla.support.OutputFile;
-import tern.tla.support.TextFiles;
+import tern.support.OutputFile;
+import tern.support.TextFiles;
+import tern.support.UserError;
 
 /// The options of `tern fuzz` that apply both to Ceph's models and to a user's class.
 final class FuzzOptions {

@@ -16,7 +16,7 @@ import tern.engine.shrink.Shrinker;
 import tern.engine.system.CurrentViolations;
 import tern.engine.system.Subject;
 import tern.harness.Fault;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// A run of `tern fuzz --replay`, which takes the steps of a [StepsFile] and prints their diagram.
 final class FuzzReplay {

@@ -27,8 +27,8 @@ import tern.engine.text.OneLine;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.warn.Judgement;
-import tern.tla.UserError;
-import tern.tla.support.StatusLine;
+import tern.support.StatusLine;
+import tern.support.UserError;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 

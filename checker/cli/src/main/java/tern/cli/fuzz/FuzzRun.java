@@ -27,8 +27,8 @@ import tern.engine.text.Text;
 import tern.engine.usercode.ThrowSite;
 import tern.engine.warn.Judgement;
 import tern.harness.Fuzz;
-import tern.tla.support.Cleanup;
-import tern.tla.support.OutputFile;
+import tern.support.Cleanup;
+import tern.support.OutputFile;
 
 /// A run of `tern fuzz` on one model or class. It prints or saves each violation as soon as the
 /// fuzzer has shrunk it, and ends with a [FuzzSummary].

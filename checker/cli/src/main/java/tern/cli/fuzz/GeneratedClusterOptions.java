@@ -9,7 +9,7 @@ import tern.ceph.fuzz.generated.LargeFuzz;
 import tern.cli.command.NotOnSpark;
 import tern.cli.command.Topic;
 import tern.cli.command.Topic.Heading;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The options of `tern fuzz --ranks`, which fuzzes a large generated cluster instead of a model.
 final class GeneratedClusterOptions {

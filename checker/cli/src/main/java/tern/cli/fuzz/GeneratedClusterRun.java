@@ -16,7 +16,7 @@ import tern.engine.text.Text;
 import tern.engine.warn.Judgement;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
-import tern.tla.support.OutputFile;
+import tern.support.OutputFile;
 import tern.tla.trace.NdjsonTrace;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -19,10 +19,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import tern.tla.UserError;
-import tern.tla.support.Cleanup;
-import tern.tla.support.OutputFile;
-import tern.tla.support.TextFiles;
+import tern.support.Cleanup;
+import tern.support.OutputFile;
+import tern.support.TextFiles;
+import tern.support.UserError;
 
 /// The directory of `tern fuzz --output`. The files of one violation share a stem, which no other
 /// violation has, even if another campaign writes to the directory or the file system ignores case.

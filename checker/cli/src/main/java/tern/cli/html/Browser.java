@@ -6,10 +6,10 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import tern.tla.UserError;
-import tern.tla.support.Cleanup;
-import tern.tla.support.OutputFile;
-import tern.tla.support.TextFiles;
+import tern.support.Cleanup;
+import tern.support.OutputFile;
+import tern.support.TextFiles;
+import tern.support.UserError;
 
 /// Saves HTML pages and opens them in the user's browser.
 public final class Browser {

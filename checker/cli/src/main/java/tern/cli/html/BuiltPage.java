@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import tern.binding.Installation;
-import tern.tla.UserError;
-import tern.tla.support.Cleanup;
-import tern.tla.support.StatusLine;
-import tern.tla.support.TextFiles;
+import tern.support.Cleanup;
+import tern.support.StatusLine;
+import tern.support.TextFiles;
+import tern.support.UserError;
 
 /// Locates the built files of Tern's browser page. In a Git clone of Tern, the launcher script
 /// `checker/tern` builds them on first use.

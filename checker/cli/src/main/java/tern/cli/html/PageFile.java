@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 import tern.binding.TraceView;
 import tern.engine.page.PageHtml;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 

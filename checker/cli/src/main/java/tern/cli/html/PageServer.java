@@ -27,9 +27,9 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tern.binding.user.ServedProtocol;
-import tern.tla.UserError;
-import tern.tla.support.Sha256;
-import tern.tla.support.TextFiles;
+import tern.support.Sha256;
+import tern.support.TextFiles;
+import tern.support.UserError;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -3,7 +3,7 @@ package tern.cli.lab;
 import picocli.CommandLine.Command;
 import tern.cli.command.Subcommand;
 import tern.harness.Verdict;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The command `tern ceph`, which groups the commands that work with real Ceph.
 @Command(

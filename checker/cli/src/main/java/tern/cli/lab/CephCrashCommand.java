@@ -24,7 +24,7 @@ import tern.lab.crash.CrashReport;
 import tern.lab.crash.Diagnosis;
 import tern.lab.log.Logs;
 import tern.lab.report.Advice;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The command `tern ceph crash`, which matches crashes of real Ceph to findings.
 @Command(

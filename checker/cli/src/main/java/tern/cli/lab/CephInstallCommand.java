@@ -15,7 +15,7 @@ import tern.cli.command.Topic.Heading;
 import tern.engine.text.Text;
 import tern.harness.Verdict;
 import tern.lab.host.Installer;
-import tern.tla.support.StatusLine;
+import tern.support.StatusLine;
 
 /// The command `tern ceph install`, which unpacks a Ceph release into the user's cache directory.
 @Command(

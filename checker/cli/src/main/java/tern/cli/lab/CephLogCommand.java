@@ -17,9 +17,9 @@ import tern.lab.crash.Symptoms;
 import tern.lab.log.LogReport;
 import tern.lab.log.Logs;
 import tern.lab.validate.LogCheck;
-import tern.tla.UserError;
-import tern.tla.support.OutputFile;
-import tern.tla.support.StatusLine;
+import tern.support.OutputFile;
+import tern.support.StatusLine;
+import tern.support.UserError;
 
 /// The command `tern ceph log`, which lists the migrations in the logs of metadata servers.
 @Command(

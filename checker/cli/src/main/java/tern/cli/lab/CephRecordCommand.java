@@ -19,7 +19,7 @@ import tern.lab.PlanVerdict;
 import tern.lab.cluster.ClusterSetup;
 import tern.lab.host.Programs;
 import tern.lab.plans.Scenarios;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The command `tern ceph record`, which runs a scenario on real Ceph and keeps the logs.
 @Command(

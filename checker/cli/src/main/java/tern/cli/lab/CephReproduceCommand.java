@@ -31,7 +31,7 @@ import tern.lab.cluster.ClusterSetup;
 import tern.lab.host.Programs;
 import tern.lab.plans.Plan;
 import tern.lab.plans.Plans;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The command `tern ceph reproduce`, which makes findings happen on real Ceph daemons.
 @Command(

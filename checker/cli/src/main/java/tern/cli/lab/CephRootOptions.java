@@ -10,7 +10,7 @@ import tern.cli.command.Topic;
 import tern.cli.command.Topic.Heading;
 import tern.lab.host.CephRoot;
 import tern.lab.host.Installer;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The options that choose the Ceph of a throw-away cluster.
 final class CephRootOptions {

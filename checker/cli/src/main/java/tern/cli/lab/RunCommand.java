@@ -33,10 +33,10 @@ import tern.lab.servers.Jvm;
 import tern.lab.servers.LiveView;
 import tern.lab.servers.RunSettings;
 import tern.lab.servers.WarmStart;
-import tern.tla.UserError;
-import tern.tla.support.Cleanup;
-import tern.tla.support.OutputFile;
-import tern.tla.support.TextFiles;
+import tern.support.Cleanup;
+import tern.support.OutputFile;
+import tern.support.TextFiles;
+import tern.support.UserError;
 import tern.tla.trace.TraceHeader;
 
 /// The command `tern run`, which runs the kernel (Tern's Java version of the protocol) in real

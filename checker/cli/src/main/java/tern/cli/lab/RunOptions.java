@@ -14,7 +14,7 @@ import tern.kernel.cluster.Shape;
 import tern.lab.servers.RunSettings;
 import tern.runtime.daemon.InjectedBug;
 import tern.runtime.daemon.Setup;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The options of `tern run` that describe the cluster, the load and the failures.
 final class RunOptions {

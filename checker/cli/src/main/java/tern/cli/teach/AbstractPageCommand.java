@@ -32,8 +32,8 @@ import tern.cli.traces.OpenTrace;
 import tern.cli.traces.TraceOpener;
 import tern.cli.traces.TraceOrigin;
 import tern.engine.text.Plain;
-import tern.tla.UserError;
-import tern.tla.support.StatusLine;
+import tern.support.StatusLine;
+import tern.support.UserError;
 import tern.tla.trace.TraceReader;
 
 /// The options that choose the content of the browser page, for `page` and `serve`.

@@ -13,9 +13,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import tern.cli.command.Subcommand;
 import tern.harness.Verdict;
-import tern.tla.UserError;
-import tern.tla.support.Suggestions;
-import tern.tla.support.TextFiles;
+import tern.support.Suggestions;
+import tern.support.TextFiles;
+import tern.support.UserError;
 
 /// The command `tern assignment`, which copies a template into a new Maven project.
 @Command(

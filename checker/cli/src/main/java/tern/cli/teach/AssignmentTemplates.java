@@ -16,7 +16,7 @@ import tern.cli.command.Release;
 import tern.cli.html.BuiltPage;
 import tern.engine.page.TraceFiles;
 import tern.harness.Stage;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
 
 /// Makes the files of a student's project from the template of an assignment.
 public final class AssignmentTemplates {

@@ -11,7 +11,7 @@ import tern.cli.command.Topic.Heading;
 import tern.cli.html.Browser;
 import tern.cli.html.PageFile;
 import tern.harness.Verdict;
-import tern.tla.support.OutputFile;
+import tern.support.OutputFile;
 
 /// The command `tern page`, which writes the browser lessons as one HTML file, or serves them.
 @Command(

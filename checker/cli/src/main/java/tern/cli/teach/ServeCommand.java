@@ -17,7 +17,7 @@ import tern.cli.html.SavedTrace;
 import tern.cli.traces.TraceOpener;
 import tern.cli.traces.TraceOrigin;
 import tern.harness.Verdict;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.trace.TraceReader;
 import tools.jackson.databind.node.ObjectNode;
 

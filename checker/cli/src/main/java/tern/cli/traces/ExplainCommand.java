@@ -32,7 +32,7 @@ import tern.cli.command.Topic;
 import tern.cli.command.Topic.Heading;
 import tern.cli.command.WaitingOptions;
 import tern.harness.Verdict;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceFormatException;
 import tern.tla.trace.TraceReplay;

@@ -12,7 +12,7 @@ import tern.ceph.trace.correction.StoredTrace;
 import tern.ceph.trace.format.EnabledRepairs;
 import tern.ceph.verify.liveness.TraceEnding;
 import tern.cli.command.ModelOptions;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceFormatException;
 import tern.tla.trace.TraceHeader;

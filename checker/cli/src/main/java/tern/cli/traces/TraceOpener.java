@@ -11,7 +11,7 @@ import tern.ceph.trace.format.TraceFile;
 import tern.cli.command.BindingCommand;
 import tern.cli.command.ModelOptions;
 import tern.cli.command.StepsFile;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.trace.TraceReader;
 import tern.tla.trace.TraceSpec;
 

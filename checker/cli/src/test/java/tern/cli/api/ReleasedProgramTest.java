@@ -12,7 +12,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.tla.support.JavaLauncher;
+import tern.support.JavaLauncher;
 
 /// Checks that the journal, the traces, the `Replay:` line and the generated tests of an earlier
 /// release still open.

@@ -68,7 +68,8 @@ final class Signatures {
   }
 
   private static boolean isInternal(AnnotatedElement element) {
-    return (element instanceof Class<?> type && type.getName().matches("tern\\.(engine|tla)\\..*"))
+    return (element instanceof Class<?> type
+            && type.getName().matches("tern\\.(engine|support|tla)\\..*"))
         || element.isAnnotationPresent(tern.kernel.Internal.class)
         || element.isAnnotationPresent(tern.engine.Internal.class);
   }

@@ -8,7 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
-import tern.tla.support.StatusLine;
+import tern.support.StatusLine;
 
 class ExploreStatusTest {
   private static String shown(int columns, OptionalLong all) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import tern.ceph.trace.format.EnabledRepairs;
 import tern.checker.value.Value;
 import tern.cli.command.ModelOptions;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.trace.TraceHeader;
 
 final class SavedModelTest {

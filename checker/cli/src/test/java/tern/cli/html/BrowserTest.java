@@ -10,8 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
-import tern.tla.support.Cleanup;
-import tern.tla.support.OutputFile;
+import tern.support.Cleanup;
+import tern.support.OutputFile;
 
 final class BrowserTest {
   @Test

@@ -22,7 +22,7 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple.Tuple1;
 import tern.spec.Spec;
 import tern.spec.SpecCoverage;
-import tern.tla.support.Cleanup;
+import tern.support.Cleanup;
 
 /// Tests what `Spec` claims about choices, on random receivers of up to four messages. Each spec
 /// writes the choice of a message in one of many ways, and its drivers observe random variables.

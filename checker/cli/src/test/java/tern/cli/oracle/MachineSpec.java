@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import tern.cli.oracle.Machine.Action;
 import tern.cli.oracle.Machine.Box;
-import tern.tla.support.Cleanup;
+import tern.support.Cleanup;
 
 /// A [Machine] as a TLA+ spec in a random style, in a temporary directory. The variable `at` is the
 /// number of the state, and `box` its [Box].

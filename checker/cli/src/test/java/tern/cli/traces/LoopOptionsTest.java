@@ -14,7 +14,7 @@ import tern.ceph.TestFile;
 import tern.ceph.explain.Reduction;
 import tern.ceph.trace.describe.KernelMachine;
 import tern.cli.command.ModelOptions;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.trace.ValuePath;
 
 /// Checks that each option either preserves the loop of a liveness counterexample or explains why

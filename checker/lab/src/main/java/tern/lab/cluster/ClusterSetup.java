@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tern.lab.host.CephRoot;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The Ceph that a cluster runs, with a user's changes to it.
 ///

@@ -22,7 +22,7 @@ import tern.lab.relay.Hold;
 import tern.lab.relay.MessageType;
 import tern.lab.relay.Relay;
 import tern.lab.relay.RelayLink;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tools.jackson.databind.JsonNode;
 
 /// A cluster of real Ceph daemons, as a plan controls it.

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
 import tools.jackson.databind.JsonNode;
 
 /// A metadata server, as an operator sees it: through its admin socket and its log.

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Waits for conditions, and measures the wait in ticks instead of seconds. A tick ends when a
 /// second has passed, which is the period of the daemons' timers, and the cluster has then become

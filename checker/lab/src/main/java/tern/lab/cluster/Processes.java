@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import tern.lab.crash.Crash;
-import tern.tla.UserError;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
+import tern.support.UserError;
 
 /// The daemons and clients of a cluster, by name. A process that the plan kills is forgotten, so
 /// any other dead process has crashed.

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import tern.lab.host.CephRoot;
 import tern.lab.host.Programs;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The namespaces and the file system in which a cluster runs. The file system is in memory, apart
 /// from the programs and libraries of a [CephRoot].

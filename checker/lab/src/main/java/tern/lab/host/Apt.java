@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.DoubleConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Downloads Debian packages with apt. Uses private state directories, so it changes nothing in
 /// this machine's package system.

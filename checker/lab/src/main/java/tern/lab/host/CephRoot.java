@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// A root file system that holds Ceph and its libraries.
 public record CephRoot(Path directory) {

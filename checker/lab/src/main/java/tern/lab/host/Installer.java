@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.ObjDoubleConsumer;
 import java.util.regex.Pattern;
 import tern.ceph.findings.Release;
-import tern.tla.UserError;
-import tern.tla.support.Cleanup;
-import tern.tla.support.TextFiles;
+import tern.support.Cleanup;
+import tern.support.TextFiles;
+import tern.support.UserError;
 
 /// Unpacks Debian's Ceph packages into a directory for each release. That directory appears only
 /// when it is complete.

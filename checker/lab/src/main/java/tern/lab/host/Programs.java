@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import tern.tla.UserError;
-import tern.tla.support.Cleanup;
-import tern.tla.support.TextFiles;
+import tern.support.Cleanup;
+import tern.support.TextFiles;
+import tern.support.UserError;
 
 /// Finds and runs the programs of this machine.
 ///

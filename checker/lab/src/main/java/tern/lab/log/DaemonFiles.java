@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The files of one daemon's log, before they are read.
 ///

@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Cuts a sequence of files into lines, block by block. Closes each file at its end.
 final class LineReader {

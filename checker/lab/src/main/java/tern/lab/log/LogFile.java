@@ -17,8 +17,8 @@ import java.util.function.LongConsumer;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 import org.tukaani.xz.XZInputStream;
-import tern.tla.UserError;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
+import tern.support.UserError;
 
 /// A file, or standard input, in UTF-8 or UTF-16, that may be compressed with gzip or xz. It is
 /// opened at the first read.

@@ -14,7 +14,7 @@ import tern.binding.report.Units;
 import tern.ceph.findings.Bug;
 import tern.engine.text.Text;
 import tern.lab.log.LoggedMigration.Outcome;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The migrations in a set of logs and the waits of the unfinished ones, as text or as JSON.
 ///

@@ -3,7 +3,7 @@ package tern.lab.log;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Checks that only one daemon at a time holds each rank. A log does not name its file system, so
 /// two holders are the only sign that the logs are from several.

@@ -12,7 +12,7 @@ import tern.engine.text.Text;
 import tern.runtime.Names;
 import tern.runtime.daemon.ControlCommand;
 import tern.runtime.daemon.StepLog;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// One execution of `tern run`: starts the processes in an empty directory, applies load and
 /// faults, and produces the verdict.

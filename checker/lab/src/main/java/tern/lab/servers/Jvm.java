@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import tern.kernel.Mds;
 import tern.runtime.daemon.Daemon;
-import tern.tla.support.JavaLauncher;
+import tern.support.JavaLauncher;
 
 /// The JVM settings for the processes of a run.
 public record Jvm(List<Path> classPath, List<String> options) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import tern.engine.text.Plain;
-import tern.tla.support.StatusLine;
+import tern.support.StatusLine;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Shows a run in progress, in a status line on the terminal and as JSON for the browser page.

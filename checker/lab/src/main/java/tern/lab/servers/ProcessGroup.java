@@ -28,9 +28,9 @@ import tern.runtime.local.Caller;
 import tern.runtime.local.Disk;
 import tern.runtime.local.Site;
 import tern.runtime.wire.Wire;
-import tern.tla.UserError;
-import tern.tla.support.Cleanup;
-import tern.tla.support.TextFiles;
+import tern.support.Cleanup;
+import tern.support.TextFiles;
+import tern.support.UserError;
 
 /// Manages the processes of a run: starts them, kills them, and sends them requests. A run has a
 /// single thread, so it must do all its waiting in this class, which polls the sockets meanwhile.

@@ -21,7 +21,7 @@ import tern.runtime.Names;
 import tern.runtime.daemon.ControlCommand;
 import tern.runtime.daemon.ProcessStatus;
 import tern.runtime.daemon.Setup;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Makes real processes take the steps of a trace, one by one. Messages travel over sockets. A
 /// journal entry is synced to disk at the step that makes it durable in the trace. A crash (the

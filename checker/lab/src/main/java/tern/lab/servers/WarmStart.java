@@ -15,8 +15,8 @@ import tern.kernel.Rank;
 import tern.kernel.Repair;
 import tern.runtime.Names;
 import tern.runtime.daemon.Setup;
-import tern.tla.UserError;
-import tern.tla.support.Cleanup;
+import tern.support.Cleanup;
+import tern.support.UserError;
 
 /// Speeds up process starts with the JDK's ahead-of-time cache. Training the cache in a short run
 /// takes some seconds, so it is only done if many processes will start.

@@ -12,7 +12,7 @@ import tern.lab.log.DaemonLog;
 import tern.lab.log.LogEntry;
 import tern.lab.log.LogLine;
 import tern.lab.log.LoggedDirfrag;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Divides the log of one daemon into its incarnations. A daemon has a new address after each
 /// respawn, and begins an incarnation when it first handles a map as a rank at that address.

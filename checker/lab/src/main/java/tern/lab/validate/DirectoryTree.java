@@ -13,7 +13,7 @@ import tern.engine.text.Text;
 import tern.kernel.Dir;
 import tern.lab.log.LogEntry;
 import tern.lab.log.LoggedDirfrag;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The directories that the logs print, by inode number. Files and system directories are left out.
 final class DirectoryTree {

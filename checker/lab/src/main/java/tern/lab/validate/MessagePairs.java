@@ -5,7 +5,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import tern.kernel.Rank;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Links the two records of each message: the sender's and the receiver's.
 final class MessagePairs {

@@ -12,7 +12,7 @@ import java.util.Set;
 import tern.lab.log.DaemonLog;
 import tern.lab.log.Logs;
 import tern.lab.validate.LoggedEvent.Kind;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The logs of a cluster as a tree, a history of maps, and the spans of all ranks in causal order.
 final class Recording {

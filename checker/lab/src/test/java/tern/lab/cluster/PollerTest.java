@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.lab.relay.Relay;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Checks that a slow cluster is not taken for one that hangs. Uses a made-up `/proc`.
 final class PollerTest {

@@ -22,7 +22,7 @@ import java.util.function.UnaryOperator;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 final class LogsTest {
   private static final String STUCK = "warned-stopped/mds.b";

@@ -21,7 +21,7 @@ import tern.lab.cluster.PlanBlockedException;
 import tern.lab.relay.MessageType;
 import tern.lab.relay.Relay;
 import tern.lab.relay.RelayLink;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
 import tools.jackson.databind.json.JsonMapper;
 
 final class PlansTest {

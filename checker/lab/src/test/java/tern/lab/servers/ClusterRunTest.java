@@ -18,7 +18,7 @@ import tern.kernel.Rank;
 import tern.kernel.cluster.Shape;
 import tern.runtime.ExitCause;
 import tern.runtime.daemon.Setup;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 class ClusterRunTest {
   private static final RunSettings PLAN =

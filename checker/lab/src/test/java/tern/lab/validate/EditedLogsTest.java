@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import tern.kernel.Assertion;
 import tern.kernel.Event;
 import tern.lab.log.Logs;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Makes one change to an exact log for each comparison. Most tests edit the run `reef-kill`. Its
 /// daemons `a`, `b` and `c` hold the ranks 0, 1 and 2. Rank 0 exports `/a/b` to rank 2, and dies at

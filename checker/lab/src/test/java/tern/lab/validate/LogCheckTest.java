@@ -15,7 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.binding.Installation;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 final class LogCheckTest extends LogCheckCase {
   private void assertRefused(String text, RecordedLogs logs) {

@@ -27,8 +27,8 @@ import tern.cli.teach.lesson.Task;
 import tern.engine.text.Text;
 import tern.kernel.Assertion;
 import tern.kernel.invariant.Invariants;
-import tern.tla.UserError;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
+import tern.support.UserError;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

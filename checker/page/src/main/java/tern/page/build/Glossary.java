@@ -2,7 +2,7 @@ package tern.page.build;
 
 import java.nio.file.Path;
 import java.util.regex.Pattern;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 

@@ -9,7 +9,7 @@ import tern.ceph.verify.check.Futures;
 import tern.cli.html.BuiltPage;
 import tern.cli.html.WebSources;
 import tern.engine.page.PageHtml;
-import tern.tla.support.OutputFile;
+import tern.support.OutputFile;
 
 /// Builds the page in three forms: a single HTML file that works offline; the same file without the
 /// kernel and the data, for other protocols; and separate files that a server can deliver under a

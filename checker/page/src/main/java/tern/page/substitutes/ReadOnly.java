@@ -3,8 +3,8 @@ package tern.page.substitutes;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 
-/// The browser's substitute for `tern.tla.support.ReadOnly`. TeaVM's class library has no
-/// unmodifiable views of these maps, so the maps are returned unprotected.
+/// The browser's substitute for `tern.support.ReadOnly`. TeaVM's class library has no unmodifiable
+/// views of these maps, so the maps are returned unprotected.
 public final class ReadOnly {
   private ReadOnly() {}
 

@@ -10,7 +10,7 @@ public final class Substitutes implements SubstitutionPolicy {
   public void contribute(SubstitutionSink sink) {
     replace(sink, "tern.ceph.codec", "KernelReflection");
     replace(sink, "tern.tla.trace", "JsonParsing");
-    replace(sink, "tern.tla.support", "ReadOnly");
+    replace(sink, "tern.support", "ReadOnly");
     replace(sink, "java.util.concurrent.locks", "ReentrantLock");
   }
 

@@ -7,16 +7,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.checker.tlc.Expansion;
-import tern.checker.tlc.GraphListener;
-import tern.checker.tlc.SpecOutline;
-import tern.checker.tlc.TlcException;
-import tern.checker.tlc.Verdict;
 import tern.checker.value.Value;
 import tern.engine.explore.Limits;
 import tern.engine.text.Warning;
 import tern.harness.Property;
 import tern.tla.load.SpecEvaluator;
+import tern.tla.tlc.Expansion;
+import tern.tla.tlc.GraphListener;
+import tern.tla.tlc.SpecOutline;
+import tern.tla.tlc.TlcException;
+import tern.tla.tlc.Verdict;
 import tern.tla.wire.Fault;
 
 /// Explores a user's protocol during one run of TLC, and passes TLC's states to a [Conformance].

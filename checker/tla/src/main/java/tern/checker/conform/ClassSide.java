@@ -12,10 +12,6 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.NodeSystem;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.Expansion;
-import tern.checker.tlc.SpecOutline;
-import tern.checker.tlc.SpecStep;
-import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Value;
 import tern.engine.explore.Cursor;
@@ -27,6 +23,11 @@ import tern.engine.system.Question;
 import tern.engine.text.Warning;
 import tern.harness.Property;
 import tern.tla.load.SpecEvaluator;
+import tern.tla.tlc.Expansion;
+import tern.tla.tlc.SpecOutline;
+import tern.tla.tlc.SpecStep;
+import tern.tla.tlc.TlcException;
+import tern.tla.translate.ClassTranslation;
 import tern.tla.wire.Fault;
 
 /// A user's protocol as one side of a comparison: its states as far as they have been expanded,

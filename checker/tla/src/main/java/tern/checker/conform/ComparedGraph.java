@@ -12,14 +12,14 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.JavaGraph.Edge;
-import tern.checker.tlc.Expansion;
-import tern.checker.tlc.SpecStep;
-import tern.checker.tlc.TlcException;
 import tern.checker.value.Value;
 import tern.engine.explore.Limits;
 import tern.engine.system.ExplorationException;
 import tern.tla.config.ConfigFile;
 import tern.tla.load.SpecEvaluator;
+import tern.tla.tlc.Expansion;
+import tern.tla.tlc.SpecStep;
+import tern.tla.tlc.TlcException;
 import tern.tla.wire.Fault;
 
 /// The states in which a replay has compared a protocol with its spec. It grows only along steps

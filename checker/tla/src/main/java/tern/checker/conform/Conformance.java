@@ -12,14 +12,15 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.Behaviour;
-import tern.checker.tlc.Expansion;
-import tern.checker.tlc.GraphListener;
-import tern.checker.tlc.TlcException;
 import tern.checker.tlc.TraceStep;
-import tern.checker.tlc.Verdict;
 import tern.checker.value.Value;
 import tern.engine.explore.StateGraph;
+import tern.tla.tlc.Behaviour;
+import tern.tla.tlc.Expansion;
+import tern.tla.tlc.GraphListener;
+import tern.tla.tlc.TlcException;
+import tern.tla.tlc.Verdict;
+import tern.tla.translate.Translation;
 import tern.tla.wire.Fault;
 
 /// Compares the state graph of the Java side, which is Tern's kernel or a user's class, with the

@@ -2,6 +2,7 @@ package tern.checker.conform;
 
 import java.util.Optional;
 import tern.engine.explore.StateGraph;
+import tern.tla.translate.Translation;
 
 /// Two hashes that identify a state graph, 128 bits each, in hexadecimal. Together they cover
 /// everything that a [Conformance] compares between the spec and the Java side.

@@ -7,7 +7,7 @@ import java.util.BitSet;
 import java.util.List;
 import tern.checker.value.Value;
 import tern.checker.value.ValueEncoder;
-import tern.tla.support.Sha256;
+import tern.support.Sha256;
 
 /// A hash of a labelled state graph. Each initial state and each step is hashed with SHA-256, and
 /// the first 128 bits of these hashes are added up as two 64-bit numbers. The result thus depends

@@ -13,6 +13,8 @@ import tern.checker.tlc.TraceStep;
 import tern.checker.value.Diff;
 import tern.checker.value.Value;
 import tern.engine.explore.StateGraph;
+import tern.tla.translate.ByName;
+import tern.tla.translate.Translation;
 
 /// The state graph of the Java side of a comparison, translated to TLA+ values on demand.
 ///

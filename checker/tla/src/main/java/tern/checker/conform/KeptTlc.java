@@ -11,8 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcSpec;
 import tern.checker.value.Bool;
 import tern.checker.value.Int;
 import tern.checker.value.Value;
@@ -22,6 +20,8 @@ import tern.tla.config.ConfigFile;
 import tern.tla.load.ApartFromClasses;
 import tern.tla.load.SpecEvaluator;
 import tern.tla.syntax.ParsedSpec;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcSpec;
 
 /// A TLC process that serves one replay after another, and ends with this JVM. A start would cost
 /// more than a whole replay, and lose the compiled code. No result may depend on an earlier replay,

@@ -2,9 +2,9 @@ package tern.checker.conform;
 
 import java.util.List;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.Behaviour;
 import tern.checker.value.Difference;
 import tern.checker.value.Value;
+import tern.tla.tlc.Behaviour;
 
 /// The reason why a comparison failed: the first difference between the spec and the kernel, in
 /// breadth-first order, or an error in the spec itself.

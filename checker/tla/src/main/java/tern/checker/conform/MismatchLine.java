@@ -11,7 +11,7 @@ import tern.checker.value.Difference;
 import tern.checker.value.SetOf;
 import tern.checker.value.Value;
 import tern.engine.Internal;
-import tern.tla.support.Excerpt;
+import tern.support.Excerpt;
 
 /// Summarises a [Mismatch] in one line, which names the step and the field that differ. A build
 /// tool may show nothing else of a failure.

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
 
 /// The text of each module file that TLC may read for a spec: the root, and every module whose name
 /// occurs in another of these texts. No form of import can escape that rule.

@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TraceStep;
 import tern.engine.page.TraceFiles;
 import tern.engine.report.TraceEnd;
 import tern.engine.system.Thrown;
 import tern.engine.text.Plain;
-import tern.tla.support.Excerpt;
+import tern.support.Excerpt;
+import tern.tla.tlc.Behaviour;
 
 /// Builds the error of a failed replay, and saves its steps for `tern page`.
 record ReplayReport<S, E>(SpecComparison<S, E> comparison) {

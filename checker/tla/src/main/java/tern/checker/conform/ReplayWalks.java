@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import tern.checker.conform.JavaGraph.Edge;
-import tern.tla.support.ActionWeights;
+import tern.tla.ActionWeights;
 
 /// Takes random walks through a [ComparedGraph]. Each walk gives new weights to the actions and to
 /// their calls, and may switch some off. So one walk delays a certain message for long, and another

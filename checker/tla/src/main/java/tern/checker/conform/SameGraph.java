@@ -5,10 +5,8 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.conform.ClassTranslation.Mapping;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
-import tern.checker.tlc.TlcJar;
 import tern.engine.Internal;
 import tern.engine.explore.Limits;
 import tern.engine.page.TraceFiles;
@@ -17,6 +15,9 @@ import tern.engine.text.Text;
 import tern.engine.text.Warning;
 import tern.engine.warn.Skips;
 import tern.harness.Property;
+import tern.tla.tlc.TlcJar;
+import tern.tla.translate.ByName;
+import tern.tla.translate.ClassTranslation.Mapping;
 
 /// Checks that a protocol written in Java and its TLA+ spec have the same state graph for the given
 /// constants: every reachable state has the same steps on both sides, and each property that both
@@ -180,7 +181,8 @@ public final class SameGraph<S, E> {
   /// state as [#replay(int, long)] does. A violation is no failure here, but a part of the result.
   ///
   /// @throws AssertionError if the sides differ, the protocol throws, or the result is not decided
-  /// @throws tern.tla.UserError if the file is no trace, or begins in no initial state of the spec
+  /// @throws tern.support.UserError if the file is no trace, or begins in no initial state of the
+  ///   spec
   public Replayed replay(Path trace) {
     return new SpecReplay<>(comparison(), jar()).follow(trace);
   }

@@ -8,10 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import tern.checker.tlc.Levels;
-import tern.checker.tlc.SpecOutline;
-import tern.checker.tlc.SpecRemarks;
-import tern.checker.tlc.TlcJar;
 import tern.harness.Assumes;
 import tern.harness.Fairness;
 import tern.harness.Property;
@@ -21,6 +17,11 @@ import tern.tla.config.ConfigFile;
 import tern.tla.config.ConfigToken;
 import tern.tla.syntax.Declaration;
 import tern.tla.syntax.ParsedSpec;
+import tern.tla.tlc.Levels;
+import tern.tla.tlc.SpecOutline;
+import tern.tla.tlc.SpecRemarks;
+import tern.tla.tlc.TlcJar;
+import tern.tla.translate.Constants;
 import tern.tla.wire.Remark;
 
 /// Works out the [ComparisonScope] of a user's protocol from its spec and the spec's configuration.

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tern.checker.tlc.SpecService;
-import tern.checker.tlc.SpecStep;
-import tern.checker.tlc.TlcException;
 import tern.checker.value.Value;
+import tern.tla.tlc.SpecService;
+import tern.tla.tlc.SpecStep;
+import tern.tla.tlc.TlcException;
 
 /// Asks TLC for the steps and the predicates of states before they are needed, so that it works
 /// while the protocol does. Several states travel together, since they share most of their values.

@@ -12,15 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.conform.ClassTranslation.Mapping;
 import tern.checker.engine.NodeSystem;
-import tern.checker.tlc.GraphListener;
-import tern.checker.tlc.SpecRemarks;
-import tern.checker.tlc.TlcException;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcResult;
-import tern.checker.tlc.TlcRun;
-import tern.checker.tlc.Verdict;
 import tern.engine.Internal;
 import tern.engine.explore.Limits;
 import tern.engine.text.Warning;
@@ -36,6 +28,16 @@ import tern.tla.load.ParseAdvice;
 import tern.tla.load.SpecEvaluator;
 import tern.tla.load.TlcInput;
 import tern.tla.syntax.ParsedSpec;
+import tern.tla.tlc.GraphListener;
+import tern.tla.tlc.SpecRemarks;
+import tern.tla.tlc.TlcException;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcResult;
+import tern.tla.tlc.TlcRun;
+import tern.tla.tlc.Verdict;
+import tern.tla.translate.ClassTranslation;
+import tern.tla.translate.ClassTranslation.Mapping;
+import tern.tla.translate.Constants;
 
 /// Runs the comparison of a user's protocol with its TLA+ spec, for [SameGraph] and for the command
 /// line.

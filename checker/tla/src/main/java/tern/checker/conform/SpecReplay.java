@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import tern.checker.conform.SameGraph.Replayed;
-import tern.checker.tlc.TlcJar;
 import tern.engine.explore.Limits;
 import tern.engine.text.Warning;
 import tern.engine.warn.Judgement;
 import tern.tla.load.LeftOutParts;
 import tern.tla.load.SpecEvaluator;
+import tern.tla.tlc.TlcJar;
 import tern.tla.wire.PropertyShape;
 
 /// Runs the two replays of [SameGraph], which compare a protocol with its spec as [Conformance]

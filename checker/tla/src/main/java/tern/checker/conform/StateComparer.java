@@ -9,12 +9,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.JavaGraph.Edge;
-import tern.checker.tlc.Expansion;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Diff;
 import tern.checker.value.Value;
 import tern.engine.explore.MergeCheck;
 import tern.engine.explore.StateGraph;
+import tern.tla.tlc.Expansion;
+import tern.tla.translate.Translation;
 import tern.tla.wire.Fault;
 
 /// Compares single states of the Java side with what TLC says about them.

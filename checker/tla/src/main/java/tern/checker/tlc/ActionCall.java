@@ -5,6 +5,7 @@ import java.util.stream.Collectors;
 import tern.checker.value.ByteReader;
 import tern.checker.value.Value;
 import tern.checker.value.ValueDecoder;
+import tern.engine.Internal;
 
 /// An action of the spec with the values of its parameters, in declaration order, such as
 /// `HandleExportDiscover(1, 2)`.
@@ -20,7 +21,8 @@ public record ActionCall(String name, List<Value> parameters) {
   }
 
   /// Decodes an action from the binary output of the JVM in which TLC runs.
-  static ActionCall read(ByteReader in, ValueDecoder values) {
+  @Internal
+  public static ActionCall read(ByteReader in, ValueDecoder values) {
     // A cache may hold millions of calls, with a few dozen names.
     return new ActionCall(in.readString().intern(), in.readList(values::read));
   }

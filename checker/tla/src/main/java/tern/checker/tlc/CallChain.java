@@ -45,7 +45,7 @@ public record CallChain(
   }
 
   /// Reads the chains of a step whose outermost action is `outer`.
-  static List<CallChain> read(ActionCall outer, ByteReader in, ValueDecoder values) {
+  public static List<CallChain> read(ActionCall outer, ByteReader in, ValueDecoder values) {
     List<CallChain> chains = new ArrayList<>();
     for (int i = in.readCount(); i > 0; i--) {
       List<ActionCall> calls = new ArrayList<>(List.of(outer));

@@ -39,7 +39,7 @@ public record StepName(
 
   /// Returns the name of a step that calls no further action. A name of Quint, such as
   /// `bank::core::deposit`, is also known by its last part.
-  static StepName of(ActionCall call) {
+  public static StepName of(ActionCall call) {
     var unqualified = new ActionCall(Fields.lastPart(call.name()), call.parameters());
     return new StepName(
         Stream.of(call, unqualified).distinct().toList(),
@@ -140,7 +140,7 @@ public record StepName(
         : name;
   }
 
-  static String withoutInstance(String name) {
+  public static String withoutInstance(String name) {
     return name.substring(name.lastIndexOf('!') + 1);
   }
 

@@ -3,6 +3,7 @@ package tern.checker.tlc;
 import java.util.List;
 import tern.checker.value.Value;
 import tern.engine.Internal;
+import tern.tla.tlc.GraphListener;
 
 /// A step of a behaviour: an action and the state that it leads to. The state is a record of all
 /// variables.

@@ -1,12 +1,5 @@
-/// Runs TLC from Java: [TlcRun] model-checks a spec, and [SpecService] evaluates its initial
-/// states, successors and constants on request.
-///
-/// TLC keeps its state in static fields and prints to standard output, so each spec runs in a child
-/// JVM, which ends no later than this JVM. No result is parsed from TLC's printed output. The child
-/// works in a temporary directory that is deleted when it ends; nothing is written beside the spec.
-///
-/// The code that calls TLC is in `tern.tla.child` and runs only in the child, so the caller can
-/// choose the [TlcJar].
+/// The steps of a spec: [ActionCall] is an action with its arguments, and [TraceStep] adds the
+/// state that it leads to. The code that runs TLC is in `tern.tla.tlc`.
 ///
 /// Only the types that `docs/reference/library.md` lists under "Stability" are stable.
 @NullMarked

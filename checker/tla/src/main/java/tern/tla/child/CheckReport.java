@@ -3,6 +3,8 @@ package tern.tla.child;
 import java.util.List;
 import java.util.Optional;
 import tern.checker.value.ByteWriter;
+import tern.tla.child.actions.LoadedSpec;
+import tern.tla.child.tree.TlcErrors;
 import tern.tla.wire.Fault;
 import tern.tla.wire.Fault.Kind;
 import tern.tla.wire.ResultKind;

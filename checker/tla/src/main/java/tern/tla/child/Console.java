@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tern.tla.child.tree.TlcErrors;
 import tern.tla.wire.Remark;
 import tlc2.output.EC;
 

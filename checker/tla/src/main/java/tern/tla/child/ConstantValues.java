@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import tern.tla.child.actions.LoadedSpec;
+import tern.tla.child.tree.FaultException;
 import tern.tla.wire.Fault.Kind;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpDefNode;

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tern.tla.child.tree.TlcErrors;
 import tern.tla.wire.Fault;
 import tlc2.tool.Action;
 import tlc2.tool.ITool;

@@ -7,6 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import tern.checker.value.ByteWriter;
+import tern.tla.child.actions.LoadedSpec;
+import tern.tla.child.tree.Evaluation;
 import tern.tla.wire.GraphRequest;
 import tern.tla.wire.ReplyKind;
 import tlc2.tool.ITool;

@@ -2,6 +2,7 @@ package tern.tla.child;
 
 import java.util.List;
 import java.util.stream.Stream;
+import tern.tla.child.tree.SpecTree;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 import tlc2.value.RandomEnumerableValues;

@@ -2,6 +2,9 @@ package tern.tla.child;
 
 import java.util.Comparator;
 import java.util.List;
+import tern.tla.child.tree.FaultException;
+import tern.tla.child.tree.SpecTree;
+import tern.tla.child.tree.TlcErrors;
 import tern.tla.wire.Fault;
 import tla2sany.semantic.NumeralNode;
 import tla2sany.semantic.OpApplNode;

@@ -1,5 +1,8 @@
 package tern.tla.child;
 
+import tern.tla.child.actions.LoadedSpec;
+import tern.tla.child.tree.FaultException;
+import tern.tla.child.tree.Formulas;
 import tern.tla.wire.Fault.Kind;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.OpDefNode;

@@ -15,10 +15,10 @@ import tern.checker.value.SetOf;
 import tern.checker.value.Str;
 import tern.checker.value.Tuple;
 import tern.checker.value.Value;
-import tern.tla.UserError;
-import tern.tla.support.Excerpt;
-import tern.tla.support.ReadOnly;
-import tern.tla.support.Suggestions;
+import tern.support.Excerpt;
+import tern.support.ReadOnly;
+import tern.support.Suggestions;
+import tern.support.UserError;
 import tern.tla.trace.ValueReader;
 
 /// The contents of a TLC configuration (`.cfg`): the behaviours to explore, the values of the

@@ -13,9 +13,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.checker.value.Value;
 import tern.engine.text.Warning;
-import tern.tla.UserError;
+import tern.support.Suggestions;
+import tern.support.UserError;
 import tern.tla.config.ConfigToken.Kind;
-import tern.tla.support.Suggestions;
 import tern.tla.trace.ValueReader;
 
 /// A TLC configuration, split into its entries. It may use all of TLC's language; [Config] admits

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.config.ConfigToken.Kind;
 
 /// Splits a configuration into tokens, and drops its comments: `\*` to the end of the line, and

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.config.Config.Behaviours;
 import tern.tla.config.ConfigFile.Assignment;
 import tern.tla.config.ConfigToken.Kind;

@@ -1,6 +1,6 @@
 package tern.tla.config;
 
-import tern.tla.support.Excerpt;
+import tern.support.Excerpt;
 
 /// A token of a TLC configuration.
 ///

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tern.tla.support.Suggestions;
+import tern.support.Suggestions;
 
 /// The keywords that begin a section of a TLC configuration.
 final class Keywords {

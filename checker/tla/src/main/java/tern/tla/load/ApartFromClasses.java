@@ -7,10 +7,10 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import tern.tla.UserError;
-import tern.tla.support.ClassFileText;
-import tern.tla.support.Cleanup;
-import tern.tla.support.TextFiles;
+import tern.support.Cleanup;
+import tern.support.TextFiles;
+import tern.support.UserError;
+import tern.tla.ClassFileText;
 
 /// A TLA+ module in a directory where TLC can read it safely.
 ///

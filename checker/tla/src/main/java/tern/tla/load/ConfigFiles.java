@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import tern.engine.usercode.OptionalWork;
-import tern.tla.UserError;
+import tern.support.TextFiles;
+import tern.support.UserError;
 import tern.tla.config.AssignedConstants;
 import tern.tla.config.ConfigFile;
-import tern.tla.support.TextFiles;
 import tern.tla.syntax.Declaration.Kind;
 import tern.tla.syntax.ParsedSpec;
 

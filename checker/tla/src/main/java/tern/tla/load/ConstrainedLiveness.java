@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import tern.engine.text.Warning;
+import tern.support.OutputFile;
 import tern.tla.load.TemporalCheck.Answer;
-import tern.tla.support.OutputFile;
 import tern.tla.wire.Remark;
 
 /// Finds out whether liveness holds only because no fair behaviour stays within a spec's

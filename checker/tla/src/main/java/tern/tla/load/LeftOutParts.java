@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import tern.checker.tlc.Levels;
-import tern.checker.tlc.SpecOutline;
 import tern.engine.text.Warning;
 import tern.engine.usercode.OptionalWork;
 import tern.tla.config.ConfigFile;
 import tern.tla.syntax.Declaration;
 import tern.tla.syntax.ParsedSpec;
+import tern.tla.tlc.Levels;
+import tern.tla.tlc.SpecOutline;
 import tern.tla.wire.PropertyShape;
 
 /// Lists the parts of a spec and of its configuration that Tern does not check.

@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import tern.checker.tlc.TlcException;
-import tern.checker.tlc.TlcJar;
 import tern.engine.text.Shell;
+import tern.support.TextFiles;
 import tern.tla.config.ConfigFile;
-import tern.tla.support.TextFiles;
+import tern.tla.tlc.TlcException;
+import tern.tla.tlc.TlcJar;
 import tern.tla.wire.Fault;
 
 /// Adds advice to TLC's errors about a missing module, a Unicode operator, or a PlusCal algorithm

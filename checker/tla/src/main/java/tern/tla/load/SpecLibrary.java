@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcSpec;
-import tern.tla.UserError;
-import tern.tla.support.Cleanup;
-import tern.tla.support.TextFiles;
+import tern.support.Cleanup;
+import tern.support.TextFiles;
+import tern.support.UserError;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcSpec;
 import tern.tla.wire.SpecLocation;
 
 /// The library of a user's spec, in a form that the chosen TLC can load.

@@ -11,11 +11,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import tern.checker.tlc.Behaviour;
-import tern.checker.tlc.TlcResult;
-import tern.checker.tlc.TlcRun;
-import tern.checker.tlc.Verdict;
-import tern.tla.support.Excerpt;
+import tern.support.Excerpt;
+import tern.tla.tlc.Behaviour;
+import tern.tla.tlc.TlcResult;
+import tern.tla.tlc.TlcRun;
+import tern.tla.tlc.Verdict;
 import tern.tla.wire.Fault;
 
 /// Has TLC check each `PROPERTY` of a spec's configuration, in the background.

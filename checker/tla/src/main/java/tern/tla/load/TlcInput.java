@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcSpec;
+import tern.support.Cleanup;
 import tern.tla.config.ConfigFile;
-import tern.tla.support.Cleanup;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcSpec;
 
 /// The files from which TLC reads a user's spec, with any [ValueModules]. [#close] deletes those
 /// that are temporary.

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import tern.checker.value.Int;
+import tern.support.OutputFile;
 import tern.tla.config.AssignedConstants;
 import tern.tla.config.ConfigFile;
 import tern.tla.config.ConfigFile.Assignment;
 import tern.tla.config.ConfigToken;
-import tern.tla.support.OutputFile;
 import tern.tla.wire.Fault;
 import tern.tla.wire.SpecLocation;
 

@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import tern.checker.tlc.TlcJar;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
+import tern.tla.tlc.TlcJar;
 import tern.tla.wire.Fault;
 
 /// Adds advice to the bundled TLC's errors about constructs that a current TLC accepts.

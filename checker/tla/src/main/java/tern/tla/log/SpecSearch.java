@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.load.SpecEvaluator;
 import tern.tla.trace.TraceFormatException;
 

@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
+import tern.support.Suggestions;
 import tern.tla.json.JsonTokens;
-import tern.tla.support.Suggestions;
 import tools.jackson.core.JsonToken;
 
 /// Reads a trace in [ITF][ItfTrace].

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tern.support.Suggestions;
 import tern.tla.json.JsonTokens;
-import tern.tla.support.Suggestions;
 import tools.jackson.core.JsonToken;
 
 /// A member of a JSON object in a trace, with its file and line for error messages.

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tern.support.Excerpt;
 import tern.tla.json.JsonTokens;
-import tern.tla.support.Excerpt;
 
 /// The text of a trace in JSON. An error in it is reported as a [TraceFormatException] with the
 /// line number.

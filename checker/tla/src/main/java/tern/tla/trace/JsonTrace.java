@@ -3,8 +3,8 @@ package tern.tla.trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tern.support.Suggestions;
 import tern.tla.json.JsonTokens;
-import tern.tla.support.Suggestions;
 import tools.jackson.core.JsonToken;
 
 /// Detects the format of a JSON trace and reads it: Tern's own NDJSON, ITF, or the output of TLC's

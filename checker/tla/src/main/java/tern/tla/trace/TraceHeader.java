@@ -7,8 +7,8 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tern.engine.text.Shell;
-import tern.tla.UserError;
-import tern.tla.support.ReadOnly;
+import tern.support.ReadOnly;
+import tern.support.UserError;
 
 /// The header of a trace: the model and the settings that produced it.
 ///

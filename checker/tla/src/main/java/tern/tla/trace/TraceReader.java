@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import tern.engine.text.Text;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
 
 /// Reads a trace of any spec, detecting its format.
 public final class TraceReader {

@@ -3,7 +3,7 @@ package tern.tla.trace;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import tern.tla.support.ReadOnly;
+import tern.support.ReadOnly;
 
 /// A description of how a Java type is represented in TLA+: as an atom, a list, a set, a map, a
 /// record or a union of records.

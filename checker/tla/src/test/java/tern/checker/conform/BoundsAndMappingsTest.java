@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Step;
-import tern.checker.tlc.TlcException;
 import tern.harness.Assumes;
 import tern.harness.Fairness;
 import tern.harness.Property;
 import tern.harness.StateMachine;
+import tern.tla.tlc.TlcException;
 
 /// Tests the steps that a comparison leaves out because of a bound or a mapping, and those that it
 /// must not leave out.

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tern.checker.tlc.TlcJar;
 import tern.tla.load.SpecEvaluator;
+import tern.tla.tlc.TlcJar;
 
 /// Tests the meaning of names and of repeated assignments in a `.cfg` file. In the tables, a
 /// semicolon separates the assignments, which begin in line 2.

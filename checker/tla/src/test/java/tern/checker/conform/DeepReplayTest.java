@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Step;
-import tern.checker.tlc.TlcJar;
 import tern.harness.StateMachine;
+import tern.tla.tlc.TlcJar;
 
 /// Replays a spec from which the protocol differs only at the end of long behaviours.
 @Tag("exhaustive")

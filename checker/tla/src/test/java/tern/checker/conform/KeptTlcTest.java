@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.engine.Step;
 import tern.harness.StateMachine;
-import tern.tla.support.JavaLauncher;
+import tern.support.JavaLauncher;
 
 @Tag("exhaustive")
 final class KeptTlcTest {

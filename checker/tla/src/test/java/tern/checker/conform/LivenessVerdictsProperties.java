@@ -17,14 +17,14 @@ import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
 import tern.checker.engine.Step;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcOptions;
-import tern.checker.tlc.TlcResult;
-import tern.checker.tlc.TlcRun;
-import tern.checker.tlc.TlcSpec;
-import tern.checker.tlc.Verdict;
 import tern.harness.Check;
 import tern.harness.Result;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcOptions;
+import tern.tla.tlc.TlcResult;
+import tern.tla.tlc.TlcRun;
+import tern.tla.tlc.TlcSpec;
+import tern.tla.tlc.Verdict;
 
 /// Tests on random small specs that [Check] and TLC give the same verdicts.
 ///

@@ -22,12 +22,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tern.checker.tlc.TlcException;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcSpec;
 import tern.checker.value.Value;
-import tern.tla.child.CommunityOperators;
+import tern.tla.child.patch.CommunityOperators;
 import tern.tla.load.SpecEvaluator;
+import tern.tla.tlc.TlcException;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcSpec;
 import tern.tla.trace.Fields;
 import tern.tla.wire.Remark;
 

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.checker.engine.Step;
-import tern.checker.tlc.TlcJar;
 import tern.harness.StateMachine;
+import tern.tla.tlc.TlcJar;
 
 /// Compares a class with a spec that has model values, tuples, tags of its own, a library and a
 /// configuration elsewhere.

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.engine.Step;
-import tern.checker.tlc.SpecService;
-import tern.checker.tlc.TlcJar;
 import tern.harness.StateMachine;
+import tern.tla.tlc.SpecService;
+import tern.tla.tlc.TlcJar;
 
 /// Tests that the result of a replay does not depend on what has happened to a kept TLC.
 @Tag("exhaustive")

@@ -17,17 +17,17 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tag;
 import tern.checker.engine.Step;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcPool;
-import tern.checker.tlc.TlcSpec;
-import tern.checker.tlc.Verdict;
 import tern.harness.Assumes;
 import tern.harness.Check;
 import tern.harness.Fairness;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
 import tern.harness.StateMachine;
-import tern.tla.support.Cleanup;
+import tern.support.Cleanup;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcPool;
+import tern.tla.tlc.TlcSpec;
+import tern.tla.tlc.Verdict;
 
 /// Tests on random graphs of 2 to 400 states that [Check] and TLC give the same liveness verdicts.
 /// [LivenessVerdictsProperties] has more shapes of graph, but only tiny ones.

@@ -21,12 +21,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import tern.checker.engine.Step;
-import tern.checker.tlc.TlcException;
-import tern.checker.tlc.TlcJar;
 import tern.engine.explore.Limits;
 import tern.harness.Property;
 import tern.harness.StateMachine;
-import tern.tla.UserError;
+import tern.support.UserError;
+import tern.tla.tlc.TlcException;
+import tern.tla.tlc.TlcJar;
 
 /// Tests what a comparison of a class with its spec covers, and how it fails.
 @Isolated // replaces standard error

@@ -23,12 +23,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Step;
-import tern.checker.tlc.TlcJar;
 import tern.harness.Check;
 import tern.harness.Property;
 import tern.harness.StateMachine;
 import tern.spec.Spec;
-import tern.tla.UserError;
+import tern.support.UserError;
+import tern.tla.tlc.TlcJar;
 
 /// Replays the spec of a store that takes writes until it is frozen.
 final class SpecReplayTest {

@@ -32,6 +32,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tern.checker.value.Diff;
 import tern.checker.value.Value;
 import tern.tla.trace.ValueReader;
+import tern.tla.translate.ByName;
+import tern.tla.translate.JavaValues;
 
 /// Converts values in both directions, for each type of the table.
 final class ValueTableTest {

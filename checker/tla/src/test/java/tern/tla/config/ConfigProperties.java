@@ -18,7 +18,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import tern.checker.value.Value;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Checks that layout and order do not change the meaning of a configuration, and that invalid text
 /// is rejected with a one-line message.

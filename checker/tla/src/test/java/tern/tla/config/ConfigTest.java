@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.value.Value;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 final class ConfigTest {
   private static final String TEXT =

@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcSpec;
 import tern.checker.value.Value;
 import tern.testing.TestSeed;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcSpec;
 
 /// Compares Tern's analysis of random temporal formulas with their normal forms, and with their
 /// values on random behaviours.

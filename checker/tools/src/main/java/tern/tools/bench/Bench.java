@@ -9,15 +9,15 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import tern.ceph.model.file.ModelFile;
-import tern.checker.tlc.TlcJar;
 import tern.checker.value.Value;
 import tern.engine.text.Text;
 import tern.kernel.Repair;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.kernel.invariant.Property.Kind;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.config.Config;
+import tern.tla.tlc.TlcJar;
 
 /// The benchmark that compares the TLC model checker with Tern's state-space explorer. It runs its
 /// measurements in sequence, and needs an otherwise idle machine.

@@ -14,14 +14,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import tern.checker.engine.Strategy;
-import tern.checker.tlc.TlcJar;
 import tern.engine.text.Text;
 import tern.examples.TwoPhaseCommit;
 import tern.examples.TwoPhaseCommit.State;
 import tern.harness.Check;
 import tern.harness.Fuzz;
 import tern.harness.Property;
-import tern.tla.UserError;
+import tern.support.UserError;
+import tern.tla.tlc.TlcJar;
 import tern.tools.bench.FuzzBench.Figure;
 
 /// The benchmark of a user's state machine, the example [TwoPhaseCommit]. It compares [Check] with

@@ -20,13 +20,13 @@ import tern.ceph.model.file.ModelFile;
 import tern.ceph.trace.format.TraceFile;
 import tern.ceph.verify.validate.Validator;
 import tern.checker.engine.Strategy;
-import tern.checker.tlc.TlcJar;
 import tern.engine.explore.Limits;
 import tern.engine.fuzz.Campaign;
 import tern.engine.fuzz.CampaignSettings;
 import tern.engine.text.Text;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
+import tern.tla.tlc.TlcJar;
 import tern.tla.trace.TraceHeader;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.harness.History;
 import tern.harness.Sequential;
-import tern.tla.UserError;
-import tern.tla.support.OutputFile;
+import tern.support.OutputFile;
+import tern.support.UserError;
 import tern.tools.bench.FuzzBench.Figure;
 
 /// The benchmark of [History], on a random linearizable history of a key-value store.

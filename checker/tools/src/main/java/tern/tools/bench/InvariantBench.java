@@ -9,9 +9,9 @@ import java.util.Map;
 import tern.binding.Installation;
 import tern.ceph.model.file.Manifest.Protocol;
 import tern.ceph.model.file.ModelFile;
-import tern.checker.tlc.TlcJar;
-import tern.tla.UserError;
-import tern.tla.support.Cleanup;
+import tern.support.Cleanup;
+import tern.support.UserError;
+import tern.tla.tlc.TlcJar;
 import tern.tools.bench.FuzzBench.Figure;
 
 /// Measures what a user's invariant adds to `tern explore` on a model of Ceph, and how fast plain

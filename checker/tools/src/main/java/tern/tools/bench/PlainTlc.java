@@ -8,10 +8,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import tern.checker.tlc.TlcJar;
-import tern.tla.UserError;
-import tern.tla.support.Cleanup;
-import tern.tla.support.JavaLauncher;
+import tern.support.Cleanup;
+import tern.support.JavaLauncher;
+import tern.support.UserError;
+import tern.tla.tlc.TlcJar;
 
 /// Runs TLC as its own users do, without any part of Tern, and never checks for deadlocks.
 ///

@@ -7,14 +7,14 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcSpec;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Value;
 import tern.engine.text.Text;
 import tern.spec.Spec;
 import tern.spec.TraceSeries;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcSpec;
 import tern.tools.bench.FuzzBench.Figure;
 
 /// The benchmark of a user's TLA+ spec. It compares replay, `tern explore` and `tern fuzz` with

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import tern.tla.UserError;
-import tern.tla.support.Cleanup;
+import tern.support.Cleanup;
+import tern.support.UserError;
 import tern.tools.bench.Workload.Timing;
 
 /// Runs the model checker SPIN on two-phase commit, with the states and steps of [Workload#ACTORS].

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import tern.cli.command.ExitCodes;
-import tern.tla.support.Cleanup;
+import tern.support.Cleanup;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

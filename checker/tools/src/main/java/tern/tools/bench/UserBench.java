@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import tern.checker.tlc.TlcJar;
+import tern.tla.tlc.TlcJar;
 import tern.tools.bench.FuzzBench.Figure;
 import tern.tools.bench.Workload.Timing;
 import tools.jackson.databind.json.JsonMapper;

@@ -13,7 +13,7 @@ import tern.examples.actors.TwoPhase;
 import tern.harness.Check;
 import tern.harness.Copy;
 import tern.harness.Fuzz;
-import tern.tla.support.JavaLauncher;
+import tern.support.JavaLauncher;
 
 /// The benchmarks of protocols in Java that run from a cold start. Each has a JVM of its own, since
 /// the JIT compiler would otherwise adapt to the earlier ones.

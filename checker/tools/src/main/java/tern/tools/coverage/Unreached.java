@@ -43,8 +43,8 @@ public record Unreached(List<Reason> reasons) {
     return reasons.stream().anyMatch(r -> r.kind() == Kind.FORBIDDEN && r.cells().contains(cell));
   }
 
-  /// Reads the reasons from a JSON file. Throws a [tern.tla.UserError] with `file:line:column:` if
-  /// the file is malformed or names an unknown phase or message.
+  /// Reads the reasons from a JSON file. Throws a [tern.support.UserError] with `file:line:column:`
+  /// if the file is malformed or names an unknown phase or message.
   public static Unreached read(Path file) {
     return new Unreached(
         LocatedJson.read(file).object("cells").get("cells").array().stream()

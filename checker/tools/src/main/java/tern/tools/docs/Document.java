@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import tern.tla.support.OutputFile;
-import tern.tla.support.TextFiles;
+import tern.support.OutputFile;
+import tern.support.TextFiles;
 
 /// A Markdown file in which some marked sections ("parts") are generated.
 ///

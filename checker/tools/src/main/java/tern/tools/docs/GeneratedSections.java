@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// A text with generated parts, each between `<!-- generated: NAME -->` and `<!-- end -->`.
 ///

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.regex.Pattern;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Reads the `Ceph:` and `TLA+:` citations in the kernel's Javadoc, which link a Java method to
 /// functions of Ceph's `Migrator` and to definitions of the spec.

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Finds the kernel method that handles each event, by parsing the source of the `switch`
 /// expressions that dispatch events.

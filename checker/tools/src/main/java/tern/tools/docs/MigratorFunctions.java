@@ -26,8 +26,8 @@ final class MigratorFunctions {
   /// @param why a sentence on why the function is not modelled; empty if it is modelled
   record Function(String name, int line, Kind kind, String why) {}
 
-  /// Reads the list from a file. Throws a [tern.tla.UserError] with file, line and column if the
-  /// file is malformed.
+  /// Reads the list from a file. Throws a [tern.support.UserError] with file, line and column if
+  /// the file is malformed.
   static List<Function> read(Path file) {
     return LocatedJson.read(file).object("functions").get("functions").array().stream()
         .map(MigratorFunctions::function)

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
-import tern.checker.tlc.TlcJar;
 import tern.examples.TwoPhaseCommit;
 import tern.harness.Check;
+import tern.tla.tlc.TlcJar;
 import tern.tools.coverage.AllModels;
 
 final class PlainTlcTest {

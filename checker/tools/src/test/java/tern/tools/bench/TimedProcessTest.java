@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 final class TimedProcessTest {
   private static TimedProcess succeed(String script) {

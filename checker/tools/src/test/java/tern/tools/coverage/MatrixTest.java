@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tern.ceph.model.phases.CoverageCell;
 import tern.ceph.model.phases.MessageKind;
 import tern.ceph.model.phases.Role;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tools.coverage.Matrix.Entry;
 
 final class MatrixTest {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.cli.InProcess;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
 
 /// Checks the links and the tables of contents of the README and the manual.
 final class ManualTest {

@@ -16,7 +16,7 @@ import tern.ceph.model.file.SpecActions;
 import tern.ceph.model.phases.Edge;
 import tern.ceph.model.phases.PhaseMachine;
 import tern.ceph.model.phases.Role;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
 import tern.tools.coverage.AllModels;
 
 /// Checks the tables in `spec/README.md` that lead from `OneMigration` to the spec and the kernel.

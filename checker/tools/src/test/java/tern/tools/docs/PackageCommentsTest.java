@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tern.tla.support.JavaLauncher;
+import tern.support.JavaLauncher;
 import tern.tools.coverage.AllModels;
 
 /// Runs the examples in the comments of packages.

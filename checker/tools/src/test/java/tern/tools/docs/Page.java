@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
 import tern.tools.coverage.AllModels;
 
 /// A Markdown file of the manual.

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.ceph.model.file.SpecActions;
 import tern.ceph.trace.describe.Actions;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tools.coverage.AllModels;
 
 final class ReadmeTest {

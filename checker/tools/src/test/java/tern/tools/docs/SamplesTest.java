@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tern.cli.InProcess;
 import tern.cli.command.ExitCodes;
+import tern.support.TextFiles;
 import tern.testing.Sharded;
-import tern.tla.support.TextFiles;
 
 /// Checks the commands, outputs and source code that the manual shows. The README of this module
 /// describes how a page marks them.

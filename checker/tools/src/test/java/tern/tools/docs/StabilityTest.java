@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
 
 /// Checks that the manual lists the types of the API's pin, and that the code which users copy
 /// needs no others.

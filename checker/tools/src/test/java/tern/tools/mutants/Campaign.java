@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import tern.ceph.model.file.Manifest;
-import tern.tla.support.JavaLauncher;
+import tern.support.JavaLauncher;
 import tern.tools.coverage.AllModels;
 
 /// Runs kernel mutants on models, in a child JVM that has the instrumented classes first on its

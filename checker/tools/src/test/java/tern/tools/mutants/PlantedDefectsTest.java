@@ -19,13 +19,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import tern.ceph.model.file.ModelFile;
 import tern.ceph.model.file.Repairs;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcPool;
-import tern.checker.tlc.TlcSpec;
-import tern.checker.tlc.Verdict;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property.Kind;
 import tern.testing.Sharded;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcPool;
+import tern.tla.tlc.TlcSpec;
+import tern.tla.tlc.Verdict;
 import tern.tools.coverage.AllModels;
 import tern.tools.mutants.Outcome.Result;
 

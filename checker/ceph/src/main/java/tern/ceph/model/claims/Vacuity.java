@@ -1,6 +1,6 @@
 package tern.ceph.model.claims;
 
-import tern.tla.support.Excerpt;
+import tern.support.Excerpt;
 import tern.tla.wire.Condition;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -10,15 +10,15 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import tern.ceph.codec.ModelCodec;
-import tern.checker.tlc.SpecService;
-import tern.checker.tlc.TlcException;
-import tern.checker.tlc.TlcJar;
 import tern.checker.value.Value;
-import tern.tla.UserError;
+import tern.support.Cleanup;
+import tern.support.Excerpt;
+import tern.support.UserError;
 import tern.tla.config.ConfigFile.Assignment;
 import tern.tla.config.ConfigToken;
-import tern.tla.support.Cleanup;
-import tern.tla.support.Excerpt;
+import tern.tla.tlc.SpecService;
+import tern.tla.tlc.TlcException;
+import tern.tla.tlc.TlcJar;
 
 /// The optional module `NAME.tla` next to a model file `NAME.cfg`. It defines the operators that
 /// the model uses and the spec lacks, and is read only when needed.

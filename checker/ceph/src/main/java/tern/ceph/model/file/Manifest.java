@@ -17,9 +17,9 @@ import tern.ceph.codec.EventCodec;
 import tern.ceph.trace.format.EnabledRepairs;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
-import tern.tla.UserError;
-import tern.tla.support.Suggestions;
-import tern.tla.support.TextFiles;
+import tern.support.Suggestions;
+import tern.support.TextFiles;
+import tern.support.UserError;
 
 /// The expected results of each model, from `spec/models/manifest.json`. `tern check --accept`
 /// updates the counts and hashes; everything else is maintained by hand.

@@ -28,13 +28,13 @@ import tern.ceph.model.file.Manifest.Size;
 import tern.checker.value.SetOf;
 import tern.checker.value.Value;
 import tern.kernel.cluster.Model;
-import tern.tla.UserError;
+import tern.support.Excerpt;
+import tern.support.Suggestions;
+import tern.support.TextFiles;
+import tern.support.UserError;
 import tern.tla.config.Config;
 import tern.tla.config.ConfigFile;
 import tern.tla.config.ConfigSubset;
-import tern.tla.support.Excerpt;
-import tern.tla.support.Suggestions;
-import tern.tla.support.TextFiles;
 
 /// A model: a TLC configuration in a file `NAME.cfg`.
 ///

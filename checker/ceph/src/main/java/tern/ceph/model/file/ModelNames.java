@@ -20,14 +20,14 @@ import tern.ceph.model.file.SpecProperties.Named;
 import tern.checker.value.Value;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
-import tern.tla.UserError;
+import tern.support.Suggestions;
+import tern.support.UserError;
 import tern.tla.config.Config;
 import tern.tla.config.Config.Behaviours;
 import tern.tla.config.ConfigFile;
 import tern.tla.config.ConfigFile.Assignment;
 import tern.tla.config.ConfigSubset;
 import tern.tla.config.ConfigToken;
-import tern.tla.support.Suggestions;
 import tern.tla.syntax.Declaration;
 import tern.tla.wire.Condition;
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tern.binding.Installation;
-import tern.tla.support.OutputFile;
+import tern.support.OutputFile;
 import tern.tla.trace.TraceHeader;
 
 /// Converts between the path of a user's `.cfg` file on the command line and its path in a stored

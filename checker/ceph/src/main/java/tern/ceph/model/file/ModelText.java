@@ -5,9 +5,9 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import tern.tla.UserError;
-import tern.tla.support.FilesInUse;
-import tern.tla.support.TextFiles;
+import tern.support.FilesInUse;
+import tern.support.TextFiles;
+import tern.support.UserError;
 
 /// Reads a model file in any encoding that an editor may use. In a model file, only comments can
 /// contain non-ASCII characters.

@@ -17,7 +17,7 @@ public record RecordedTimes(String how, Map<String, Long> models) {
   }
 
   /// Reads the file of times, which must list exactly the models in `manifest`. Throws a
-  /// [tern.tla.UserError] with `file:line:column:` if the file is malformed.
+  /// [tern.support.UserError] with `file:line:column:` if the file is malformed.
   public static RecordedTimes read(Path file, Manifest manifest) {
     var names = manifest.models().stream().map(Manifest.Entry::name).toArray(String[]::new);
     var fields = LocatedJson.read(file).object("how", "models");

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import tern.checker.tlc.ModuleNames;
-import tern.checker.tlc.TlcSpec;
-import tern.tla.UserError;
-import tern.tla.support.Cleanup;
-import tern.tla.support.TextFiles;
+import tern.support.Cleanup;
+import tern.support.TextFiles;
+import tern.support.UserError;
 import tern.tla.syntax.ParsedSpec;
+import tern.tla.tlc.ModuleNames;
+import tern.tla.tlc.TlcSpec;
 
 /// The root module that TLC checks for a model. Usually this is the spec's own root module. Some
 /// models have a module beside their `.cfg` file, or constants that a configuration cannot express.

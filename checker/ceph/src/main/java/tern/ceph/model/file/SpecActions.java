@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.regex.Pattern;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Parses the comment header above each action of the spec, to find the action's module and the
 /// Ceph functions that it models.

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.tla.support.Sha256;
+import tern.support.Sha256;
 import tern.tla.syntax.ComparedStrings;
 import tern.tla.syntax.Declaration;
 import tern.tla.syntax.Declaration.Kind;

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tern.support.Excerpt;
 import tern.tla.config.Config;
 import tern.tla.config.Config.Behaviours;
-import tern.tla.support.Excerpt;
 import tern.tla.wire.Condition;
 
 /// The properties that a model's `.cfg` file names and that only TLC can evaluate, because the

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import tern.checker.tlc.SpecService;
 import tern.checker.value.Bool;
 import tern.checker.value.Value;
+import tern.tla.tlc.SpecService;
 import tern.tla.wire.Condition;
 
 /// Notes which [Condition]s of one invariant have arisen, as TLC evaluates it. Thread-safe.

@@ -10,14 +10,14 @@ import tern.ceph.model.file.RootModule;
 import tern.ceph.model.file.SpecProperties;
 import tern.ceph.model.file.SpecProperties.Named;
 import tern.ceph.trace.shrink.KernelViolation;
-import tern.checker.tlc.SpecService;
-import tern.checker.tlc.TlcException;
-import tern.checker.tlc.TlcJar;
 import tern.engine.liveness.QuiescenceResult;
 import tern.engine.text.Warning;
-import tern.tla.UserError;
+import tern.support.Cleanup;
+import tern.support.UserError;
 import tern.tla.config.Config;
-import tern.tla.support.Cleanup;
+import tern.tla.tlc.SpecService;
+import tern.tla.tlc.TlcException;
+import tern.tla.tlc.TlcJar;
 import tern.tla.wire.PropertyShape;
 
 /// The TLC that evaluates a user's invariants for one command. It starts when it is first needed,

@@ -9,13 +9,13 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import tern.ceph.model.file.SpecProperties.Named;
-import tern.checker.tlc.FailingParts;
-import tern.checker.tlc.SpecService;
-import tern.checker.tlc.TlcException;
 import tern.checker.value.Bool;
 import tern.checker.value.Value;
-import tern.tla.UserError;
-import tern.tla.support.Excerpt;
+import tern.support.Excerpt;
+import tern.support.UserError;
+import tern.tla.tlc.FailingParts;
+import tern.tla.tlc.SpecService;
+import tern.tla.tlc.TlcException;
 import tern.tla.wire.Fault;
 
 /// Asks TLC for the value of one invariant, and words TLC's errors for the user. Warns once if TLC

@@ -11,11 +11,11 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import tern.ceph.codec.StateMask;
 import tern.ceph.model.file.SpecProperties.Named;
-import tern.checker.tlc.SpecService;
 import tern.checker.value.Bool;
 import tern.checker.value.Value;
 import tern.engine.system.ProjectedTest;
 import tern.kernel.cluster.Cluster;
+import tern.tla.tlc.SpecService;
 import tern.tla.wire.Placeholder;
 
 /// Decides one of a user's invariants with TLC, and caches the answers. Thread-safe.

@@ -24,7 +24,7 @@ import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Check;
 import tern.kernel.invariant.Property;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.config.Config;
 import tern.tla.trace.ValuePath;
 

@@ -1,6 +1,6 @@
 package tern.ceph.model.invariants;
 
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Thrown if one of a user's invariants is neither true nor false in a state.
 public final class UnevaluableException extends RuntimeException {

@@ -10,7 +10,7 @@ import tern.binding.BooleanParser;
 import tern.ceph.codec.ModelIdentifiers;
 import tern.ceph.model.predicate.Situation.BadSituation;
 import tern.engine.text.OneLine;
-import tern.tla.support.Suggestions;
+import tern.support.Suggestions;
 
 /// Splits a predicate into words. Case is ignored, and so are quotation marks, which often come
 /// with pasted text. The symbol of an operator is a word, unless it is part of a name in the model.

@@ -13,7 +13,7 @@ import tern.ceph.codec.KernelReflection;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
 import tern.kernel.Event;
-import tern.tla.support.Suggestions;
+import tern.support.Suggestions;
 import tern.tla.trace.NamedCall;
 
 /// The catalogue of the spec's actions, indexed by name. It serves traces that record only an

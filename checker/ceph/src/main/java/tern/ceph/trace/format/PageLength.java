@@ -3,7 +3,7 @@ package tern.ceph.trace.format;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import tern.engine.text.Text;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.trace.Trace;
 
 /// Refuses a trace of Ceph's protocol that is longer than the browser page can open.

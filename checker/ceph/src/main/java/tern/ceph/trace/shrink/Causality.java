@@ -16,7 +16,7 @@ import tern.kernel.MdsMap;
 import tern.kernel.Rank;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.session.Client;
-import tern.tla.support.ReadOnly;
+import tern.support.ReadOnly;
 
 /// The happens-before relation of a trace. A step comes after
 ///

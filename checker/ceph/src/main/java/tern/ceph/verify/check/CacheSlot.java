@@ -2,7 +2,7 @@ package tern.ceph.verify.check;
 
 import java.util.List;
 import java.util.Optional;
-import tern.checker.tlc.TlcSpec;
+import tern.tla.tlc.TlcSpec;
 
 /// Reads and writes the entry of one case in the [TlcCache].
 record CacheSlot(TlcUse.Cached use, TlcInputs inputs, List<TlcSpec> runs, String key) {

@@ -16,13 +16,9 @@ import tern.checker.conform.ConformProgress;
 import tern.checker.conform.Conformance;
 import tern.checker.conform.GraphDigest;
 import tern.checker.conform.Outcome;
-import tern.checker.conform.Translation;
 import tern.checker.explore.ClusterQuestions;
 import tern.checker.explore.ClusterSystem;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.TlcException;
-import tern.checker.tlc.TlcResult;
-import tern.checker.tlc.Verdict;
 import tern.checker.value.Value;
 import tern.engine.explore.ExploreProgress;
 import tern.engine.explore.Explorer;
@@ -31,8 +27,12 @@ import tern.engine.explore.StateGraph;
 import tern.engine.text.Text;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
-import tern.tla.UserError;
-import tern.tla.support.FoundSoFar;
+import tern.support.FoundSoFar;
+import tern.support.UserError;
+import tern.tla.tlc.TlcException;
+import tern.tla.tlc.TlcResult;
+import tern.tla.tlc.Verdict;
+import tern.tla.translate.Translation;
 
 /// Checks one [Case]: explores the kernel, then compares the kernel's state graph with the spec's.
 /// If a cached TLC result has the same graph hashes, TLC is not run. Otherwise the graphs are

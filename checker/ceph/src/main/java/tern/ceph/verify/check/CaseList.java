@@ -15,8 +15,8 @@ import tern.ceph.model.file.Manifest.Size;
 import tern.ceph.model.file.ModelFile;
 import tern.ceph.trace.format.EnabledRepairs;
 import tern.kernel.Repair;
-import tern.tla.UserError;
-import tern.tla.support.FilesInUse;
+import tern.support.FilesInUse;
+import tern.support.UserError;
 import tern.tla.trace.TraceHeader;
 
 /// Builds the list of [Case]s to check, from the user's selection and the models listed in

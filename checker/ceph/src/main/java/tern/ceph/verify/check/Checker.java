@@ -10,9 +10,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import tern.binding.report.Deadline;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcPool;
-import tern.tla.support.StatusLine;
+import tern.support.StatusLine;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcPool;
 
 /// Checks several `Case`s in parallel. Each processor core runs one case at a time, as far as the
 /// memory holds a TLC process for each.

@@ -24,13 +24,13 @@ import tern.checker.conform.Certificate;
 import tern.checker.conform.ComparisonScope;
 import tern.checker.conform.MismatchStory;
 import tern.checker.conform.Outcome;
-import tern.checker.tlc.TlcJar;
 import tern.engine.report.Paper;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
 import tern.engine.warn.Judgement;
-import tern.tla.support.StatusLine;
+import tern.support.StatusLine;
+import tern.tla.tlc.TlcJar;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 

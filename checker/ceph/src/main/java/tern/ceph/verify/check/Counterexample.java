@@ -16,13 +16,13 @@ import tern.ceph.trace.format.Diagram;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.Behaviour;
 import tern.checker.tlc.TraceStep;
 import tern.engine.report.Paper;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
+import tern.tla.tlc.Behaviour;
 import tern.tla.trace.ValuePath;
 
 /// A violated property or a failed assertion, with its counterexample.

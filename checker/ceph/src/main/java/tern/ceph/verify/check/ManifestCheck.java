@@ -18,10 +18,10 @@ import tern.ceph.model.file.Manifest;
 import tern.ceph.model.file.Manifest.Expected;
 import tern.ceph.trace.shrink.KernelViolation;
 import tern.checker.conform.Outcome;
-import tern.checker.tlc.Behaviour;
-import tern.checker.tlc.TlcResult;
-import tern.checker.tlc.Verdict;
 import tern.engine.text.Text;
+import tern.tla.tlc.Behaviour;
+import tern.tla.tlc.TlcResult;
+import tern.tla.tlc.Verdict;
 
 /// Builds the [CaseReport] of a case: combines the results of the spec and the kernel, and compares
 /// them with the expected results in `manifest.json`.

@@ -15,9 +15,9 @@ import tern.ceph.model.file.Manifest;
 import tern.ceph.model.file.Manifest.Entry;
 import tern.ceph.model.file.Manifest.Protocol;
 import tern.engine.text.Text;
-import tern.tla.UserError;
-import tern.tla.support.AtomicFile;
-import tern.tla.support.TextFiles;
+import tern.support.AtomicFile;
+import tern.support.TextFiles;
+import tern.support.UserError;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The change that `tern check --accept` makes to `manifest.json`. It takes only the cases in which

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import tern.engine.text.Text;
-import tern.tla.support.StatusLine;
+import tern.support.StatusLine;
 
 /// The progress line of a check: the number of finished cases, the estimated time left, and the
 /// activity of each running case.

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// One part of a list of cases that is split into `count` parts; `index` selects the part, counting
 /// from 1. The parts are disjoint and cover the list. The split depends only on the list and on the

@@ -3,7 +3,7 @@ package tern.ceph.verify.check;
 import org.jspecify.annotations.Nullable;
 import tern.ceph.model.claims.Sides;
 import tern.checker.conform.Outcome;
-import tern.checker.tlc.TlcResult;
+import tern.tla.tlc.TlcResult;
 
 /// The results of checking the TLA+ spec for one case, and of comparing the spec with the kernel.
 ///

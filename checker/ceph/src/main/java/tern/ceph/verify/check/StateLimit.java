@@ -1,9 +1,9 @@
 package tern.ceph.verify.check;
 
 import java.util.List;
-import tern.checker.tlc.Expansion;
-import tern.checker.tlc.GraphListener;
 import tern.checker.value.Value;
+import tern.tla.tlc.Expansion;
+import tern.tla.tlc.GraphListener;
 import tern.tla.wire.Fault;
 
 /// Stops TLC after a number of states.

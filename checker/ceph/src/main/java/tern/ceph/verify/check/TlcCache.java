@@ -16,11 +16,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.GraphDigest;
-import tern.checker.tlc.TlcResult;
-import tern.checker.tlc.Verdict;
-import tern.tla.support.AtomicFile;
-import tern.tla.support.Sha256;
-import tern.tla.support.TextFiles;
+import tern.support.AtomicFile;
+import tern.support.Sha256;
+import tern.support.TextFiles;
+import tern.tla.tlc.TlcResult;
+import tern.tla.tlc.Verdict;
 
 /// A directory of TLC's results, one file for each key of [TlcInputs].
 ///

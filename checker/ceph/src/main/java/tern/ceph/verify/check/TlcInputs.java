@@ -14,9 +14,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.checker.tlc.TlcJar;
-import tern.checker.tlc.TlcSpec;
-import tern.tla.support.Sha256;
+import tern.support.Sha256;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcSpec;
 
 /// Computes the key of a cache entry: a SHA-256 of everything that TLC's result depends on. The key
 /// holds no absolute path, so copies of a spec share their entries.

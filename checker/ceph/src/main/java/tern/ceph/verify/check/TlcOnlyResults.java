@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import tern.binding.report.PropertyReport;
 import tern.ceph.model.file.SpecProperties.Named;
-import tern.checker.tlc.Behaviour;
-import tern.checker.tlc.Verdict;
-import tern.tla.UserError;
-import tern.tla.support.Excerpt;
+import tern.support.Excerpt;
+import tern.support.UserError;
+import tern.tla.tlc.Behaviour;
+import tern.tla.tlc.Verdict;
 
 /// The results for a model file's additional properties: those that the kernel does not define, so
 /// that only TLC can check them.

@@ -24,7 +24,7 @@ public record ExpectedKillResults(
       new ExpectedKillResults(Optional.empty(), new TreeMap<>());
 
   /// Reads the expected results for `protocol` from a file such as `spec/killpoints.json`. Throws a
-  /// [tern.tla.UserError] if the file is invalid. Reef must give the results of Nautilus.
+  /// [tern.support.UserError] if the file is invalid. Reef must give the results of Nautilus.
   public static ExpectedKillResults read(Path file, String protocol) {
     var fields = LocatedJson.read(file).object("unreached", "complaints");
     var byProtocol =

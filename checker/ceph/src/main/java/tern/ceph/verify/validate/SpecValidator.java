@@ -6,12 +6,12 @@ import java.util.Optional;
 import tern.ceph.codec.ClusterCodec;
 import tern.ceph.codec.EventCodec;
 import tern.ceph.trace.describe.Actions;
-import tern.checker.tlc.SpecService;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Diff;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.tla.log.RejectedLine;
+import tern.tla.tlc.SpecService;
 
 /// Checks with TLC that the spec allows a sequence of the kernel's steps.
 public final class SpecValidator {

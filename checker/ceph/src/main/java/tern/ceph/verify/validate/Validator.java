@@ -23,7 +23,7 @@ import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Property;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.log.Candidate;
 import tern.tla.log.LogSearch;
 import tern.tla.log.RejectedLine;

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tern.ceph.model.file.Manifest.Expected;
 import tern.ceph.model.file.Manifest.Protocol;
 import tern.ceph.model.file.Manifest.Violation;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 final class ManifestTest {
   private static final String TEXT =

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tern.ceph.codec.ConstantLines;
 import tern.ceph.codec.ModelCodec;
 import tern.ceph.model.file.Manifest.Protocol;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.config.Config;
 
 final class ModelFileTest {

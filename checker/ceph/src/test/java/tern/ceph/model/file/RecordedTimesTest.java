@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 final class RecordedTimesTest {
   private static final Manifest ONE =

@@ -25,8 +25,6 @@ import tern.ceph.codec.ClusterCodec;
 import tern.ceph.model.claims.Vacuity;
 import tern.ceph.model.file.Manifest.Protocol;
 import tern.ceph.model.file.ModelFile;
-import tern.checker.tlc.SpecService;
-import tern.checker.tlc.TlcException;
 import tern.checker.value.Bool;
 import tern.checker.value.Value;
 import tern.engine.explore.StateGraph;
@@ -37,6 +35,8 @@ import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.testing.Sharded;
 import tern.testing.TestSeed;
+import tern.tla.tlc.SpecService;
+import tern.tla.tlc.TlcException;
 
 /// Compares the cached verdicts on a user's invariants with independent ones, state by state.
 @Tag("exhaustive")

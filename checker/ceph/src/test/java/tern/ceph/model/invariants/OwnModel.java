@@ -13,7 +13,6 @@ import tern.ceph.model.file.Manifest.Protocol;
 import tern.ceph.model.file.ModelFile;
 import tern.checker.explore.ClusterSystem;
 import tern.checker.explore.Member;
-import tern.checker.tlc.SpecService;
 import tern.engine.explore.ExploreProgress;
 import tern.engine.explore.Explorer;
 import tern.engine.explore.Limits;
@@ -22,6 +21,7 @@ import tern.engine.system.Question;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Model;
+import tern.tla.tlc.SpecService;
 
 /// One of Ceph's models, with invariants of a user's own and the TLC that evaluates them.
 final class OwnModel implements AutoCloseable {

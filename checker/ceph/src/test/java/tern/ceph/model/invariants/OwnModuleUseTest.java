@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tern.binding.Installation;
 import tern.ceph.model.file.Manifest.Protocol;
 import tern.ceph.model.file.ModelFile;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// Tests invariants that use a Java override, a constant of their own module, or a misspelt field.
 final class OwnModuleUseTest {

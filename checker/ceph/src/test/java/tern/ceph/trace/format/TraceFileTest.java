@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tern.ceph.trace.describe.Actions;
 import tern.checker.value.Value;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.trace.Fields;
 import tern.tla.trace.NamedCall;
 import tern.tla.trace.NdjsonTrace;

@@ -18,9 +18,9 @@ import tern.binding.report.Deadline;
 import tern.ceph.codec.SmallModel;
 import tern.ceph.model.file.Manifest.Protocol;
 import tern.ceph.model.file.SpecProperties;
-import tern.checker.tlc.TlcJar;
 import tern.kernel.KillPoint;
-import tern.tla.support.StatusLine;
+import tern.support.StatusLine;
+import tern.tla.tlc.TlcJar;
 
 class CheckerTest {
   /// Returns a case of the protocol `seed` that is marked as if every property were expected to

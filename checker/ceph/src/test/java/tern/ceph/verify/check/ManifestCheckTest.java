@@ -22,11 +22,11 @@ import tern.checker.conform.Certificate;
 import tern.checker.conform.Mismatch;
 import tern.checker.conform.Outcome;
 import tern.checker.tlc.ActionCall;
-import tern.checker.tlc.Behaviour;
-import tern.checker.tlc.TlcResult;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Value;
 import tern.tla.config.Config;
+import tern.tla.tlc.Behaviour;
+import tern.tla.tlc.TlcResult;
 import tern.tla.trace.TraceHeader;
 
 class ManifestCheckTest {
@@ -96,12 +96,12 @@ class ManifestCheckTest {
     return new Kernel(findings, outcome);
   }
 
-  private static TlcResult tlc(tern.checker.tlc.Verdict verdict, long distinct, long generated) {
+  private static TlcResult tlc(tern.tla.tlc.Verdict verdict, long distinct, long generated) {
     return new TlcResult(verdict, distinct, generated, 1, 5, 2.5);
   }
 
   private static TlcResult tlc() {
-    return tlc(new tern.checker.tlc.Verdict.Holds(), 10, 21);
+    return tlc(new tern.tla.tlc.Verdict.Holds(), 10, 21);
   }
 
   private static void assertDifferent(CaseReport report, String... differences) {
@@ -162,7 +162,7 @@ class ManifestCheckTest {
     assertDifferent(
         check(
             work(expected(11, "ab")),
-            tlc(new tern.checker.tlc.Verdict.Cancelled(), 3, 4),
+            tlc(new tern.tla.tlc.Verdict.Cancelled(), 3, 4),
             kernel(NONE, new Outcome.Different(mismatch, 7))),
         "spec and kernel differ, after 7 equal states",
         "distinct states: 10, but the manifest expects 11");
@@ -173,7 +173,7 @@ class ManifestCheckTest {
     var ends =
         new Expected(10, 20, 5, "ab", List.of("EverythingEndsProp"), List.<Manifest.Violation>of());
     assertTrue(holds(check(work(ends), tlc(), kernel(NONE, equal(0)))));
-    var cancelled = tlc(new tern.checker.tlc.Verdict.Cancelled(), 3, 4);
+    var cancelled = tlc(new tern.tla.tlc.Verdict.Cancelled(), 3, 4);
     assertFalse(holds(check(work(ends), cancelled, kernel(NONE, new Outcome.Unfinished(2)))));
   }
 
@@ -186,7 +186,7 @@ class ManifestCheckTest {
   @Test
   void theCountsOfTlcAndTheKernelMustMatch() {
     assertDifferent(
-        check(work(null), tlc(new tern.checker.tlc.Verdict.Holds(), 9, 21), kernel(NONE, equal(0))),
+        check(work(null), tlc(new tern.tla.tlc.Verdict.Holds(), 9, 21), kernel(NONE, equal(0))),
         "TLC counts 9 states, 20 transitions, depth 5, "
             + "the kernel 10 states, 20 transitions, depth 5");
   }
@@ -194,8 +194,7 @@ class ManifestCheckTest {
   @Test
   void duplicateTransitionsOfTheSpecAreCountedOnce() {
     var report =
-        check(
-            work(null), tlc(new tern.checker.tlc.Verdict.Holds(), 10, 26), kernel(NONE, equal(5)));
+        check(work(null), tlc(new tern.tla.tlc.Verdict.Holds(), 10, 26), kernel(NONE, equal(5)));
     assertEquals(20, Objects.requireNonNull(report.spec()).transitions());
     assertEquals(CaseVerdict.HOLDS, report.verdict());
   }
@@ -215,7 +214,7 @@ class ManifestCheckTest {
     var report =
         check(
             work(null),
-            tlc(new tern.checker.tlc.Verdict.InvariantViolated(BUG, behaviour), 3, 4),
+            tlc(new tern.tla.tlc.Verdict.InvariantViolated(BUG, behaviour), 3, 4),
             kernel(NONE, equal(0)));
     assertDifferent(report, "TLC finds SomethingInv violated, but the kernel does not");
     assertEquals(List.of(PIN), report.violations().getFirst().trace());
@@ -238,7 +237,7 @@ class ManifestCheckTest {
         CaseVerdict.UNFINISHED,
         check(
                 work(expected(10, "ab")),
-                tlc(new tern.checker.tlc.Verdict.Cancelled(), 3, 4),
+                tlc(new tern.tla.tlc.Verdict.Cancelled(), 3, 4),
                 kernel(NONE, new Outcome.Unfinished(2)))
             .verdict());
   }

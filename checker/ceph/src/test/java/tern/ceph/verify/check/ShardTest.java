@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.ceph.codec.SmallModel;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 final class ShardTest {
   private static final List<Case> ALL =

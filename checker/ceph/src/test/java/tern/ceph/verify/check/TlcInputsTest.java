@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tern.checker.conform.GraphDigest;
-import tern.checker.tlc.TlcSpec;
+import tern.tla.tlc.TlcSpec;
 
 final class TlcInputsTest {
   @TempDir private Path directory;

@@ -24,7 +24,7 @@ import tern.ceph.model.file.Manifest.Protocol;
 import tern.ceph.model.file.ModelFile;
 import tern.ceph.model.file.SpecProperties;
 import tern.ceph.verify.liveness.TraceEnding;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.trace.TraceHeader;
 
 final class KillMatrixTest {

@@ -16,7 +16,7 @@ import tern.ceph.play.PlaySession;
 import tern.ceph.play.PlayStep;
 import tern.cli.teach.lesson.UncheckedTask.Entry;
 import tern.engine.text.Text;
-import tern.tla.support.Suggestions;
+import tern.support.Suggestions;
 
 /// The solver for one task on a model of Ceph. It runs the same search as the browser.
 record CephTaskSolver(Task.Setup setup, PlaySession run) implements TaskSolver {

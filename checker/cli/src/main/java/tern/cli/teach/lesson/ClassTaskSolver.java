@@ -12,7 +12,7 @@ import tern.cli.teach.lesson.UncheckedTask.Entry;
 import tern.engine.serve.PageGraph;
 import tern.engine.serve.StepNotEnabledException;
 import tern.engine.serve.TooLargeForPageException;
-import tern.tla.UserError;
+import tern.support.UserError;
 
 /// The solver for all tasks on one class with the same settings. They share a graph.
 ///

@@ -24,7 +24,7 @@ import tern.engine.page.PageHtml;
 import tern.engine.serve.PageGraph;
 import tern.engine.serve.TooLargeForPageException;
 import tern.engine.text.Warning;
-import tern.tla.UserError;
+import tern.support.UserError;
 import tern.tla.trace.TraceHeader;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;

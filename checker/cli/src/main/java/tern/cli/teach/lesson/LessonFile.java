@@ -13,10 +13,10 @@ import org.commonmark.node.Heading;
 import org.commonmark.node.Node;
 import org.commonmark.node.ThematicBreak;
 import org.jspecify.annotations.Nullable;
-import tern.tla.UserError;
-import tern.tla.support.Excerpt;
-import tern.tla.support.Suggestions;
-import tern.tla.support.TextFiles;
+import tern.support.Excerpt;
+import tern.support.Suggestions;
+import tern.support.TextFiles;
+import tern.support.UserError;
 
 /// A lesson as its Markdown file states it. `docs/reference/lessons.md` describes the format.
 ///

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Searches the protocol of a task in the way that the page will. A failure is a
-/// [tern.tla.UserError] with the `FILE:LINE` of the setting that caused it.
+/// [tern.support.UserError] with the `FILE:LINE` of the setting that caused it.
 interface TaskSolver {
   /// Returns the protocol of the task.
   Task.Setup setup();

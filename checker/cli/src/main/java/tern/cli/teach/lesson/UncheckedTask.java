@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import tern.ceph.model.predicate.Situation;
 import tern.engine.text.Text;
-import tern.tla.UserError;
-import tern.tla.support.Excerpt;
-import tern.tla.support.Suggestions;
+import tern.support.Excerpt;
+import tern.support.Suggestions;
+import tern.support.UserError;
 
 /// A task as a lesson file states it, before a search has checked it.
 ///

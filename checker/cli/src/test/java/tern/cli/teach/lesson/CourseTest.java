@@ -31,8 +31,8 @@ import tern.binding.user.ClassBinding;
 import tern.checker.engine.Step;
 import tern.cli.command.ModelOptions;
 import tern.harness.StateMachine;
-import tern.tla.UserError;
-import tern.tla.support.TextFiles;
+import tern.support.TextFiles;
+import tern.support.UserError;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Reads and checks lessons. Most are variations of one example.
