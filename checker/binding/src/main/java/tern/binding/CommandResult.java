@@ -3,7 +3,7 @@ package tern.binding;
 import java.util.List;
 import java.util.Optional;
 import tern.engine.report.Paper;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The result of checking a protocol, as every command prints it.

@@ -16,7 +16,7 @@ import tern.engine.run.ResultText;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
 import tern.harness.Result;

@@ -66,7 +66,7 @@ import tern.engine.diff.Change;
 import tern.engine.explore.Limits;
 import tern.engine.system.Question;
 import tern.engine.text.Warning;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 import tern.harness.Check;
 import tern.harness.Fault;
 import tern.kernel.Event;

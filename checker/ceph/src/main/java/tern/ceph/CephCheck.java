@@ -6,7 +6,7 @@ import tern.binding.RunningCheck;
 import tern.ceph.verify.check.Counterexample;
 import tern.ceph.verify.check.ExploreReport;
 import tern.engine.report.Paper;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 import tern.harness.Result;
 import tern.harness.Violation;
 import tern.kernel.Event;

@@ -41,7 +41,7 @@ import tern.engine.text.Plain;
 import tern.engine.text.Shell;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 import tern.harness.Fault;
 import tern.harness.Fuzz;
 import tern.kernel.cluster.Cluster;

@@ -7,8 +7,8 @@ import tern.binding.Detail;
 import tern.binding.TraceView;
 import tern.ceph.verify.liveness.LivenessReport;
 import tern.engine.report.Paper;
-import tern.engine.warn.Judgement;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Judgement;
+import tern.engine.verdict.Skips;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The liveness report of one model, with its shortest counterexample.

@@ -5,8 +5,8 @@ import tern.binding.CommandResult;
 import tern.binding.Detail;
 import tern.engine.report.Paper;
 import tern.engine.text.Warning;
-import tern.engine.warn.Judgement;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Judgement;
+import tern.engine.verdict.Skips;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -163,10 +163,10 @@ public final class Main {
       run(args);
     } catch (OutOfMemoryError _) {
       System.err.println("tern: out of memory; enlarge the heap with TERN_OPTS=-Xmx...");
-      Cleanup.exit(ExitCodes.BROKEN);
+      Cleanup.exit(ExitCodes.NOT_DECIDED);
     } catch (RuntimeException | Error e) { // Java would exit with 1, which means a violation
       System.err.println("tern: internal error or incomplete installation: " + e);
-      Cleanup.exit(ExitCodes.BROKEN);
+      Cleanup.exit(ExitCodes.NOT_DECIDED);
     }
   }
 
@@ -326,6 +326,6 @@ public final class Main {
     if (!Cleanup.interrupted()) {
       command.getErr().println(StatusLine.CLEAR + "tern: " + OneLine.of(message));
     }
-    return ExitCodes.BROKEN;
+    return ExitCodes.NOT_DECIDED;
   }
 }

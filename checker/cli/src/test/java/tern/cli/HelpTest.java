@@ -46,7 +46,7 @@ final class HelpTest {
   static final class Measure implements ToolCommand {
     @Override
     public Integer call() {
-      return ExitCodes.HOLDS;
+      return ExitCodes.PASSED;
     }
   }
 

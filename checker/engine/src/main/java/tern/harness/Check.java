@@ -21,7 +21,7 @@ import tern.engine.run.LimitAdvice.Caller;
 import tern.engine.run.SearchSpace;
 import tern.engine.run.Trial;
 import tern.engine.system.Question;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 
 /// Model-checks a protocol: explores every reachable state and checks safety and liveness
 /// properties.

@@ -31,7 +31,7 @@ import tern.engine.simulator.SimulationContext;
 import tern.engine.system.Subject;
 import tern.engine.system.Unreadable;
 import tern.engine.text.Warning;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 
 /// Fuzzes a protocol: takes its steps in random orders, checks invariants after each step, and
 /// shrinks each violation to a short schedule. Use it for protocols that are too large for [Check].

@@ -13,7 +13,7 @@ import tern.engine.run.ReplayedSchedule;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 
 /// The result of a [Fuzz] run.
 ///

@@ -18,7 +18,7 @@ import tern.engine.run.ResultText;
 import tern.engine.system.Question;
 import tern.engine.text.Doubt;
 import tern.engine.text.Warning;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 
 /// The result of a [Check].
 ///

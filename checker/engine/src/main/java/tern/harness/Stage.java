@@ -29,13 +29,13 @@ import tern.engine.text.Doubt;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
-import tern.engine.warn.FieldWatch;
-import tern.engine.warn.IgnoredDeclarations;
-import tern.engine.warn.IgnoredDeclarations.Assumption;
-import tern.engine.warn.Judgement;
-import tern.engine.warn.PurityCheck;
-import tern.engine.warn.Skips;
-import tern.engine.warn.VacuousPasses;
+import tern.engine.verdict.FieldWatch;
+import tern.engine.verdict.IgnoredDeclarations;
+import tern.engine.verdict.IgnoredDeclarations.Assumption;
+import tern.engine.verdict.Judgement;
+import tern.engine.verdict.PurityCheck;
+import tern.engine.verdict.Skips;
+import tern.engine.verdict.VacuousPasses;
 import tern.harness.StageResult.Outcome;
 
 /// A state from which a staged search goes on, with the trace that leads to it. Each search allows

@@ -2,7 +2,7 @@ package tern.harness;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 
 /// The result of one search from a [Stage]. No outcome means that a property holds, as a staged
 /// search leaves out behaviours.
@@ -53,12 +53,12 @@ public final class StageResult<S, E> {
   }
 
   static <S, E> StageResult<S, E> reached(Stage<S, E> end, String verdict) {
-    return of(Outcome.REACHED, end, verdict, Judgement.decided(/* isViolated= */ false));
+    return of(Outcome.REACHED, end, verdict, Judgement.passed());
   }
 
   static <S, E> StageResult<S, E> violated(
       Stage<S, E> end, String name, String verdict, @Nullable Throwable thrown) {
-    var judgement = Judgement.decided(/* isViolated= */ true);
+    var judgement = Judgement.violated();
     return new StageResult<>(Outcome.VIOLATED, end, verdict, judgement, name, thrown);
   }
 

@@ -42,7 +42,7 @@ import tern.checker.engine.Strategy;
 import tern.engine.history.HistoryWatch;
 import tern.engine.run.JqwikSummary;
 import tern.engine.simulator.DelayPolicy;
-import tern.engine.warn.DeterminismCheck;
+import tern.engine.verdict.DeterminismCheck;
 
 /// Tests the warnings about a simulation, from [Fuzz] and from the `Sampler` that jqwik uses.
 @Isolated // reads standard error

@@ -8,7 +8,7 @@ import tern.cli.command.SparkCommands;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
 import tern.engine.fuzz.RemoteBatch;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 import tern.harness.ActorSystem;
 import tern.harness.Fault;
 import tern.support.StatusLine;

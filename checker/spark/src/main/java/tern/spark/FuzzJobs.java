@@ -6,7 +6,7 @@ import java.util.Map;
 import tern.binding.Binding;
 import tern.engine.fuzz.RemoteBatch;
 import tern.engine.system.Subject;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 import tern.harness.Fault;
 
 /// Runs each round of a fuzzing campaign as a Spark job, with a task for each batch.

@@ -55,6 +55,6 @@ public final class Launch {
 
   private static void fail(String message) {
     System.err.println("tern: " + message);
-    System.exit(ExitCodes.BROKEN);
+    System.exit(ExitCodes.NOT_DECIDED);
   }
 }

@@ -21,7 +21,7 @@ import tern.engine.explore.Limits;
 import tern.engine.fuzz.Campaign;
 import tern.engine.fuzz.CampaignSettings;
 import tern.engine.fuzz.RemoteBatch;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import tern.engine.Internal;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tern.harness.Copy;
 import tern.support.TextFiles;
 import tern.support.UserError;
@@ -231,7 +231,10 @@ public final class LogResult {
   /// Returns the facts behind the exit code of `tern validate`.
   @Internal
   public Judgement judgement() {
-    var decided = Judgement.decided(verdict == Verdict.REJECTED || verdict == Verdict.VIOLATED);
+    var decided =
+        verdict == Verdict.REJECTED || verdict == Verdict.VIOLATED
+            ? Judgement.violated()
+            : Judgement.passed();
     return verdict == Verdict.UNDECIDED
         ? decided.with(List.of(Warning.unfinished(doubt)))
         : decided;

@@ -68,11 +68,11 @@ public final class BenchCommand implements ToolCommand {
         new UserBench(Installation.spec().resolve("..").normalize(), tlc.jar(), out::println);
     if (stateMachine) {
       write(userBench.run());
-      return ExitCodes.HOLDS;
+      return ExitCodes.PASSED;
     }
     if (fuzz) {
       write(FuzzBench.run(Installation.spec(), tlc.jar(), out::println));
-      return ExitCodes.HOLDS;
+      return ExitCodes.PASSED;
     }
     var results = measure();
     write(ResultsText.json(results));
@@ -80,7 +80,7 @@ public final class BenchCommand implements ToolCommand {
     out.println();
     var _ = userBench.run();
     out.flush();
-    return ExitCodes.HOLDS;
+    return ExitCodes.PASSED;
   }
 
   private void write(String json) {

@@ -65,7 +65,7 @@ public final class CoverageCommand implements ToolCommand {
     spec.commandLine().getOut().flush();
     var problems = report.problems();
     if (!names.isEmpty() || problems.isEmpty()) {
-      return ExitCodes.HOLDS;
+      return ExitCodes.PASSED;
     }
     problems.forEach(problem -> spec.commandLine().getErr().println("tern: " + problem));
     return ExitCodes.VIOLATED;

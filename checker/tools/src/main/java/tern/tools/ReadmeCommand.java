@@ -37,7 +37,7 @@ public final class ReadmeCommand implements ToolCommand {
     for (var document : Documents.of(Installation.home(), coverage)) {
       holds &= reportOrWrite(document);
     }
-    return holds ? ExitCodes.HOLDS : ExitCodes.VIOLATED;
+    return holds ? ExitCodes.PASSED : ExitCodes.VIOLATED;
   }
 
   /// Prints which generated sections of a document are out of date, and rewrites them if `--write`

@@ -3,7 +3,7 @@ package tern.binding.report;
 import java.util.List;
 import tern.checker.conform.ComparisonScope;
 import tern.engine.text.Warning;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -29,7 +29,7 @@ import tern.engine.system.Renamed;
 import tern.engine.system.SelfWalking;
 import tern.engine.system.SpecBacked;
 import tern.engine.system.Trusted;
-import tern.engine.warn.DeclaredActions;
+import tern.engine.verdict.DeclaredActions;
 import tern.harness.Property;
 import tern.harness.StateMachine;
 import tern.tla.load.SpecEvaluator;

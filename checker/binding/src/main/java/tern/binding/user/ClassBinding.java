@@ -22,7 +22,7 @@ import tern.engine.explore.Limits;
 import tern.engine.run.LimitAdvice;
 import tern.engine.run.Trial;
 import tern.engine.usercode.Watchdog;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 import tern.harness.Check;
 import tern.harness.Fault;
 import tern.harness.Promises;

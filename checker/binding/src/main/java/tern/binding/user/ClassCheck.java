@@ -21,7 +21,7 @@ import tern.engine.report.Paper;
 import tern.engine.text.Doubt;
 import tern.engine.text.OneLine;
 import tern.engine.text.Plain;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tern.harness.Result;
 import tern.harness.Verdict;
 import tern.support.UserError;

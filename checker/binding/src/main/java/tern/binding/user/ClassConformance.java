@@ -23,7 +23,7 @@ import tern.engine.report.TraceEnd;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tern.harness.SpecMapping;
 import tern.support.FoundSoFar;
 import tern.support.StatusLine;
@@ -111,7 +111,7 @@ final class ClassConformance {
       // The command's comparison cannot skip a doubt, so its advice must name none.
       var all = result.judgement();
       var doubts = all.doubts().stream().map(it -> Warning.unfinished(it.text())).toList();
-      return Judgement.decided(all.isViolated()).with(doubts);
+      return (all.isViolated() ? Judgement.violated() : Judgement.passed()).with(doubts);
     }
 
     boolean differs() {

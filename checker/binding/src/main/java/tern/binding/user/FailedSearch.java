@@ -18,7 +18,7 @@ import tern.engine.report.Paper;
 import tern.engine.report.TraceEnd;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tern.harness.Violation;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -23,7 +23,7 @@ import tern.engine.run.Trial;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 import tern.harness.Check;
 import tern.harness.Fault;
 import tern.support.UserError;

@@ -9,7 +9,7 @@ import tern.engine.shrink.Causes;
 import tern.engine.shrink.Shrinker;
 import tern.engine.shrink.Triage;
 import tern.engine.text.Warning;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 import tern.harness.Fault;
 import tern.harness.Property;
 import tern.support.UserError;

@@ -23,7 +23,7 @@ import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
 import tern.engine.run.Trial;
 import tern.engine.text.Shell;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 import tern.harness.Check;
 import tern.harness.Promises;
 import tern.harness.Property;

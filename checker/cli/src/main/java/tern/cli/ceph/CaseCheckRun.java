@@ -23,7 +23,7 @@ import tern.engine.report.Paper;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tern.support.StatusLine;
 import tern.tla.tlc.TlcJar;
 
@@ -118,9 +118,7 @@ public record CaseCheckRun(
   /// Returns the judgement of all cases together.
   public static Judgement judgement(List<CaseReport> reports) {
     var all =
-        reports.stream()
-            .map(CaseReport::judgement)
-            .reduce(Judgement.decided(/* isViolated= */ false), Judgement::and);
+        reports.stream().map(CaseReport::judgement).reduce(Judgement.passed(), Judgement::and);
     var limit =
         "%s of %s cases ran out of time; raise the limit with --time, or name fewer models"
             .formatted(all.doubts().size(), reports.size());

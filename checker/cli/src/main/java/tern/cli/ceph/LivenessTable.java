@@ -13,7 +13,7 @@ import tern.ceph.CephLiveness;
 import tern.ceph.verify.liveness.FairSource;
 import tern.ceph.verify.liveness.LivenessReport;
 import tern.cli.html.PageHint;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tern.support.FoundSoFar;
 
 /// The report of `tern liveness` on several of Ceph's models, with a line for each.
@@ -24,7 +24,7 @@ public record LivenessTable(List<FairSource> without, boolean json, PrintWriter 
   /// Checks the models in turn, and returns their joint judgement. A model that a limit has left
   /// undecided gets a line below the table.
   public Judgement check(List<CephBinding> models, Function<CephBinding, CommandResult> checker) {
-    var all = Judgement.decided(/* isViolated= */ false);
+    var all = Judgement.passed();
     var reports = new ArrayList<LivenessReport>();
     var violating = new ArrayList<CephBinding>();
     var unfinished = new ArrayList<String>();

@@ -17,7 +17,7 @@ import tern.ceph.trace.format.TraceFormat;
 import tern.cli.command.AppliesTo.ProtocolKind;
 import tern.cli.command.Topic.Heading;
 import tern.engine.text.Warning;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tern.support.UserError;
 import tern.tla.trace.TraceHeader;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -51,7 +51,7 @@ public abstract class BindingCommand extends Subcommand {
     } catch (UserError.LimitReached e) {
       if (json) {
         var limit = Warning.unfinished(String.valueOf(e.getMessage()));
-        var judgement = Judgement.decided(/* isViolated= */ false).with(List.of(limit));
+        var judgement = Judgement.passed().with(List.of(limit));
         print(ResultJson.addVerdict(JsonNodeFactory.instance.objectNode(), judgement).toString());
       }
       throw e;

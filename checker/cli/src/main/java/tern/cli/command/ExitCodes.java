@@ -1,15 +1,15 @@
 package tern.cli.command;
 
-/// The exit codes of `tern`.
+/// The exit codes of `tern`, one for each verdict.
 public final class ExitCodes {
   /// The result is as expected.
-  public static final int HOLDS = 0;
+  public static final int PASSED = 0;
 
   /// A violation or a difference was found.
   public static final int VIOLATED = 1;
 
-  /// The input is bad, the environment is broken, or the result is not decided.
-  public static final int BROKEN = 2;
+  /// A doubt remains, or bad input or a broken environment has prevented an answer.
+  public static final int NOT_DECIDED = 2;
 
   private ExitCodes() {}
 }

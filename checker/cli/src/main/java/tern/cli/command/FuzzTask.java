@@ -3,7 +3,7 @@ package tern.cli.command;
 import java.util.List;
 import tern.binding.Binding;
 import tern.binding.FuzzTarget;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 import tern.harness.Fault;
 import tern.support.UserError;
 

@@ -27,7 +27,7 @@ import tern.cli.command.AppliesTo.ProtocolKind;
 import tern.cli.command.Topic.Heading;
 import tern.engine.text.Plain;
 import tern.engine.text.Warning;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tern.kernel.Repair;
 import tern.support.FilesInUse;
 import tern.support.UserError;
@@ -129,7 +129,7 @@ public final class ModelOptions {
   public Judgement judgement(boolean isViolated) {
     var summary =
         Warning.unfinished("a property of the model's file could not be checked; correct it");
-    return Judgement.decided(isViolated)
+    return (isViolated ? Judgement.violated() : Judgement.passed())
         .with(evaluator.doubts().stream().map(it -> Warning.unfinished(it.text())).toList())
         .with(hasDoubt ? List.of(summary) : List.of());
   }

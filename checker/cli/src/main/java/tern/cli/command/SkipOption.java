@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import tern.binding.Binding;
 import tern.cli.command.Topic.Heading;
 import tern.engine.text.Shell;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 
 /// The option `--skip`.
 public final class SkipOption {

@@ -6,7 +6,7 @@ import tern.binding.Binding;
 import tern.engine.explore.Limits;
 import tern.engine.explore.StateGraph;
 import tern.engine.fuzz.RemoteBatch;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 import tern.harness.Fault;
 import tern.support.StatusLine;
 

@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 import tern.binding.Detail;
 import tern.engine.text.OneLine;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tern.harness.Verdict;
 import tern.support.UserError;
 
@@ -45,9 +45,9 @@ public abstract class Subcommand implements Callable<Integer> {
   public Integer call() {
     try {
       return switch (run()) {
-        case PASSED -> ExitCodes.HOLDS;
+        case PASSED -> ExitCodes.PASSED;
         case VIOLATED -> ExitCodes.VIOLATED;
-        case NOT_DECIDED -> ExitCodes.BROKEN;
+        case NOT_DECIDED -> ExitCodes.NOT_DECIDED;
       };
     } finally {
       out().flush();

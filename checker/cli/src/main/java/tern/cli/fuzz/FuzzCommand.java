@@ -42,7 +42,7 @@ import tern.cli.command.UntilHint;
 import tern.cli.html.Browser;
 import tern.cli.html.PageFile;
 import tern.engine.fuzz.CampaignSettings;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tern.harness.Verdict;
 import tern.support.OutputFile;
 import tern.support.TextFiles;
@@ -267,7 +267,7 @@ public final class FuzzCommand extends ProtocolCommand {
   /// Fuzzes the named models, or replays a file.
   private Judgement fuzzModels() {
     if (replay != null) {
-      return Judgement.decided(/* isViolated= */ replaySteps(replay));
+      return replaySteps(replay) ? Judgement.violated() : Judgement.passed();
     }
     var names = modelNames();
     requireSingleClass(names);
@@ -308,7 +308,7 @@ public final class FuzzCommand extends ProtocolCommand {
       // Without a file, the page takes standard output, so the report goes to standard error.
       spec.commandLine().setOut(options.page() == null ? err() : standardOutput);
     }
-    var all = Judgement.decided(/* isViolated= */ false);
+    var all = Judgement.passed();
     while (!runs.isEmpty() && !(all.isViolated() && options.untilFirst())) {
       var run = runs.remove().get();
       all = all.and(run.run(log));

@@ -26,7 +26,7 @@ import tern.engine.report.Paper;
 import tern.engine.text.OneLine;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tern.support.StatusLine;
 import tern.support.UserError;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -202,7 +202,8 @@ final class FuzzReport {
   /// Returns the judgement of a run on Ceph's kernel alone, which can have no other doubt.
   Judgement ownJudgement() {
     var walks = new WalkSummary(events.getAsLong() > 0, List.of(), Set.of(), /* isRemote= */ false);
-    return Judgement.decided(!violations.isEmpty()).with(walks.warning().stream().toList());
+    return (violations.isEmpty() ? Judgement.passed() : Judgement.violated())
+        .with(walks.warning().stream().toList());
   }
 
   /// Prints the summary of the run.

@@ -25,7 +25,7 @@ import tern.engine.shrink.ShrunkViolation;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.usercode.ThrowSite;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tern.harness.Fuzz;
 import tern.support.Cleanup;
 import tern.support.OutputFile;

@@ -13,7 +13,7 @@ import tern.ceph.fuzz.EventLog;
 import tern.ceph.fuzz.generated.LargeFuzz;
 import tern.ceph.fuzz.generated.LargeTrace;
 import tern.engine.text.Text;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tern.kernel.Event;
 import tern.kernel.cluster.Cluster;
 import tern.support.OutputFile;

@@ -18,7 +18,7 @@ import tern.engine.fuzz.CampaignStatistics;
 import tern.engine.run.FuzzListener;
 import tern.engine.shrink.RawViolation;
 import tern.engine.text.Text;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tern.harness.Fuzz;
 import tern.kernel.cluster.Cluster;
 import tern.tla.trace.TraceHeader;

@@ -17,7 +17,7 @@ import tern.ceph.fuzz.RandomModel;
 import tern.ceph.fuzz.WideSearch;
 import tern.engine.shrink.Shrinker;
 import tern.engine.system.Subject;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 
 /// Shrinks the violations that `tern fuzz --swarm` finds, and reports those of a new kind.
 final class SwarmViolations {

@@ -33,7 +33,7 @@ import tern.cli.command.Topic.Heading;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tern.harness.Verdict;
 import tern.spec.LogResult;
 import tern.support.StatusLine;

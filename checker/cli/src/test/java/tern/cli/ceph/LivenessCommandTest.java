@@ -20,7 +20,7 @@ import tern.ceph.UnfinishedLiveness;
 import tern.ceph.verify.liveness.FairSource;
 import tern.cli.MainTest;
 import tern.cli.command.ModelOptions;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 import tools.jackson.databind.json.JsonMapper;
 
 class LivenessCommandTest {

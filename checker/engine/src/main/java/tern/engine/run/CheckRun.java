@@ -15,8 +15,8 @@ import tern.engine.system.Fallible;
 import tern.engine.system.Guard;
 import tern.engine.system.Unreadable;
 import tern.engine.usercode.Watchdog;
-import tern.engine.warn.IgnoredDeclarations;
-import tern.engine.warn.PurityCheck;
+import tern.engine.verdict.IgnoredDeclarations;
+import tern.engine.verdict.PurityCheck;
 import tern.harness.Result;
 import tern.harness.Violation;
 

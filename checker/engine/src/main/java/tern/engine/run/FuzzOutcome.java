@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 import tern.engine.fuzz.CampaignStatistics;
 import tern.engine.fuzz.UnrepeatedViolation;
 import tern.engine.shrink.RawViolation;
-import tern.engine.warn.DeclaredActions;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.DeclaredActions;
+import tern.engine.verdict.Judgement;
 import tern.harness.FuzzResult;
 import tern.harness.Schedule;
 

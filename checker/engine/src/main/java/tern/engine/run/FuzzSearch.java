@@ -24,7 +24,7 @@ import tern.engine.text.Text;
 import tern.engine.text.Warning;
 import tern.engine.usercode.HangException;
 import tern.engine.usercode.Watchdog;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 
 /// One run of a `Fuzz`: it runs a campaign, and shrinks and confirms each violation that the
 /// campaign finds. A hang, a full heap or an error of a `Fallible` protocol ends the run, and is

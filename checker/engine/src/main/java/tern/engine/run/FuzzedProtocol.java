@@ -22,11 +22,11 @@ import tern.engine.system.Subject;
 import tern.engine.text.Doubt;
 import tern.engine.text.Plain;
 import tern.engine.text.Warning;
+import tern.engine.verdict.Checklist;
+import tern.engine.verdict.DeterminismCheck;
+import tern.engine.verdict.Judgement;
+import tern.engine.verdict.Skips;
 import tern.engine.walk.Walker;
-import tern.engine.warn.Checklist;
-import tern.engine.warn.DeterminismCheck;
-import tern.engine.warn.Judgement;
-import tern.engine.warn.Skips;
 import tern.harness.Property;
 import tern.harness.Property.Kind;
 

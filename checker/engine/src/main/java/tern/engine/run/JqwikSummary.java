@@ -19,10 +19,10 @@ import tern.engine.simulator.SimulationChecklists;
 import tern.engine.text.OneLine;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
-import tern.engine.warn.Checklist;
-import tern.engine.warn.DeclaredActions;
-import tern.engine.warn.Judgement;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Checklist;
+import tern.engine.verdict.DeclaredActions;
+import tern.engine.verdict.Judgement;
+import tern.engine.verdict.Skips;
 import tern.harness.Verdict;
 
 /// The schedules of one jqwik property, which [#close] sums up. They may come from many samplers:

@@ -14,7 +14,7 @@ import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.trace.ReplayedRun;
 import tern.engine.usercode.ThrowSite;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tern.harness.Schedule;
 
 /// A [Schedule] with the results of its replay, and with the hooks of a jqwik property.
@@ -36,7 +36,7 @@ public final class ReplayedSchedule<S, E> implements Schedule<S, E> {
   private boolean hasDiagramAsCause;
 
   /// The doubts about these steps, which count only if nothing is violated.
-  private Judgement judgement = Judgement.decided(/* isViolated= */ false);
+  private Judgement judgement = Judgement.passed();
 
   /// False if the violations are only those that a walk has seen, and no replay has shown them.
   boolean isConfirmed = true;

@@ -28,9 +28,9 @@ import tern.engine.system.Subject;
 import tern.engine.trace.ReplayedRun;
 import tern.engine.usercode.ThrowSite;
 import tern.engine.usercode.Watchdog;
+import tern.engine.verdict.DeterminismCheck;
 import tern.engine.walk.MachineWalker;
 import tern.engine.walk.Walker;
-import tern.engine.warn.DeterminismCheck;
 import tern.harness.Property;
 import tern.harness.Walk;
 

@@ -2,7 +2,7 @@ package tern.engine.run;
 
 import java.util.List;
 import tern.engine.text.Warning;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 
 /// The facts that qualify the verdicts; see the methods of their names.
 public record ResultRemarks(

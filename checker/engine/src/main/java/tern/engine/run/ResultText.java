@@ -12,7 +12,7 @@ import tern.engine.report.FailureReport;
 import tern.engine.report.SelfDescribing;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
-import tern.engine.warn.DeclaredActions;
+import tern.engine.verdict.DeclaredActions;
 import tern.harness.Result;
 import tern.harness.Violation;
 

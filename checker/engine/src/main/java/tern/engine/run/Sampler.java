@@ -16,7 +16,7 @@ import tern.engine.shrink.Shrinker;
 import tern.engine.simulator.DelayPolicy;
 import tern.engine.system.Subject;
 import tern.engine.text.Warning;
-import tern.engine.warn.Checklist;
+import tern.engine.verdict.Checklist;
 import tern.harness.Schedule;
 
 /// Generates and shrinks random schedules of a protocol, for property-based testing libraries such

@@ -4,8 +4,8 @@ import java.util.List;
 import tern.checker.engine.NodeSystem;
 import tern.engine.declare.PropertyLists;
 import tern.engine.system.Question;
-import tern.engine.warn.FieldWatch;
-import tern.engine.warn.PurityCheck;
+import tern.engine.verdict.FieldWatch;
+import tern.engine.verdict.PurityCheck;
 import tern.harness.Check;
 import tern.harness.Fuzz;
 

@@ -15,7 +15,7 @@ import tern.engine.text.Doubt;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
 import tern.engine.usercode.Watchdog;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 import tern.harness.Property;
 
 /// The settings and the scheduler of the calm phase; see `Fuzz.afterCalm`. The phase always takes

@@ -9,8 +9,8 @@ import tern.engine.reflect.TypeCases;
 import tern.engine.text.Doubt;
 import tern.engine.text.Warning;
 import tern.engine.usercode.ThrowSite;
-import tern.engine.warn.Checklist;
-import tern.engine.warn.Checklist.Kind;
+import tern.engine.verdict.Checklist;
+import tern.engine.verdict.Checklist.Kind;
 
 /// Notes which steps, timers, faults and types of message a simulation has, and which of them any
 /// walk has seen. Thread-safe.

@@ -13,7 +13,7 @@ import tern.engine.Internal;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 
 /// The result of a [SpecComparison].
 ///
@@ -54,7 +54,9 @@ public record ComparisonResult(
         graphs instanceof Outcome.Unfinished
             ? List.of(Warning.unfinished("the comparison reached a limit"))
             : List.<Warning>of();
-    return Judgement.decided(violation != null || differs).with(doubts).with(limit);
+    return (violation != null || differs ? Judgement.violated() : Judgement.passed())
+        .with(doubts)
+        .with(limit);
   }
 
   /// Returns the number of states that were compared and found equal.

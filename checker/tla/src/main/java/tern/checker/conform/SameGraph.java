@@ -13,7 +13,7 @@ import tern.engine.page.TraceFiles;
 import tern.engine.report.TraceEnd;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 import tern.harness.Property;
 import tern.tla.tlc.TlcJar;
 import tern.tla.translate.ByName;

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import tern.checker.conform.SameGraph.Replayed;
 import tern.engine.explore.Limits;
 import tern.engine.text.Warning;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tern.tla.load.LeftOutParts;
 import tern.tla.load.SpecEvaluator;
 import tern.tla.tlc.TlcJar;

@@ -25,7 +25,7 @@ record TernProcess(JsonNode json, TimedProcess ended) {
     builder.environment().put("TERN_OPTS", HEAP);
     builder.environment().put(Cleanup.CHILD, "bench");
     var ended = TimedProcess.run(builder);
-    if (!Set.of(ExitCodes.HOLDS, ExitCodes.VIOLATED).contains(ended.exitCode())
+    if (!Set.of(ExitCodes.PASSED, ExitCodes.VIOLATED).contains(ended.exitCode())
         && !ended.output().contains("\"complete\":false")) {
       throw ended.failure("tern " + String.join(" ", arguments));
     }

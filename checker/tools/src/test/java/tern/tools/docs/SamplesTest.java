@@ -93,7 +93,7 @@ final class SamplesTest {
       arguments.add(directory.resolve(arguments.getLast()).toString());
     }
     var result = InProcess.run(arguments);
-    assertNotEquals(ExitCodes.BROKEN, result.exitCode(), command + ": " + result.output());
+    assertNotEquals(ExitCodes.NOT_DECIDED, result.exitCode(), command + ": " + result.output());
     return result.output().replace(directory + "/", "").replace(HOME + "/", "");
   }
 

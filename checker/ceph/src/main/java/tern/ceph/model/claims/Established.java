@@ -21,7 +21,7 @@ import tern.ceph.model.file.SpecProperties;
 import tern.ceph.trace.format.EnabledRepairs;
 import tern.ceph.trace.shrink.KernelViolation;
 import tern.engine.text.Warning;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Skips;
 import tern.kernel.cluster.Model;
 import tern.kernel.invariant.Guarantee;
 import tern.kernel.invariant.Invariants;

@@ -13,8 +13,8 @@ import tern.ceph.model.claims.Established;
 import tern.ceph.model.file.Manifest;
 import tern.checker.conform.Mismatch;
 import tern.engine.text.Warning;
-import tern.engine.warn.Judgement;
-import tern.engine.warn.Skips;
+import tern.engine.verdict.Judgement;
+import tern.engine.verdict.Skips;
 
 /// The result of checking one case.
 ///

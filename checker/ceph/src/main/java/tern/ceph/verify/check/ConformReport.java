@@ -28,7 +28,7 @@ import tern.engine.report.Paper;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
-import tern.engine.warn.Judgement;
+import tern.engine.verdict.Judgement;
 import tern.support.StatusLine;
 import tern.tla.tlc.TlcJar;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -130,7 +130,10 @@ public final class ConformReport implements CommandResult {
   /// hold.
   @Override
   public Judgement judgement() {
-    var decided = Judgement.decided(outcome instanceof Outcome.Different || !violations.isEmpty());
+    var decided =
+        outcome instanceof Outcome.Different || !violations.isEmpty()
+            ? Judgement.violated()
+            : Judgement.passed();
     var limit = Warning.unfinished("the comparison ran out of time; raise the limit with --time");
     return outcome instanceof Outcome.Equal && tlcOnly.complete()
         ? decided

@@ -1,4 +1,4 @@
-package tern.engine.warn;
+package tern.engine.verdict;
 
 import static java.util.stream.Collectors.joining;
 

@@ -1,4 +1,4 @@
-package tern.engine.warn;
+package tern.engine.verdict;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
@@ -23,9 +23,14 @@ public record Judgement(boolean isViolated, List<Warning> warnings, Skips skips)
     warnings = warnings.stream().map(skips::applyTo).distinct().toList();
   }
 
-  /// Returns the judgement of a run that has decided its question.
-  public static Judgement decided(boolean isViolated) {
-    return new Judgement(isViolated, List.of(), Skips.NONE);
+  /// Returns the judgement of a run that has found no violation, before any warnings are added.
+  public static Judgement passed() {
+    return new Judgement(/* isViolated= */ false, List.of(), Skips.NONE);
+  }
+
+  /// Returns the judgement of a run that has found a violation.
+  public static Judgement violated() {
+    return new Judgement(/* isViolated= */ true, List.of(), Skips.NONE);
   }
 
   public Verdict verdict() {

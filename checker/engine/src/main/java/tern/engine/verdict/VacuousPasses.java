@@ -1,4 +1,4 @@
-package tern.engine.warn;
+package tern.engine.verdict;
 
 import java.util.ArrayList;
 import java.util.List;
