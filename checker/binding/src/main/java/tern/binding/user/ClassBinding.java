@@ -15,6 +15,7 @@ import tern.binding.PropertyVerdicts;
 import tern.binding.RunningCheck;
 import tern.binding.load.ClassPath;
 import tern.binding.load.ProtocolFactory;
+import tern.binding.spec.SpecMachine;
 import tern.checker.conform.ComparisonOptions;
 import tern.checker.engine.NodeSystem;
 import tern.engine.declare.PropertyLists;
@@ -128,6 +129,11 @@ public final class ClassBinding extends UserBinding {
   }
 
   @Override
+  Optional<SpecMachine> spec() {
+    return Optional.empty();
+  }
+
+  @Override
   String simpleName() {
     return system().getClass().getSimpleName();
   }
@@ -162,7 +168,7 @@ public final class ClassBinding extends UserBinding {
   /// Returns the number of steps after which a trace first violates each safety property of the
   /// class, by its name. Steps that the class does not allow are left out.
   public Map<String, Integer> violations(Trace trace) {
-    var target = ClassReplayTarget.of(this, trace);
+    var target = UserReplayTarget.of(this, trace);
     var _ = TraceReplay.run(trace, target);
     var violations = new FinalViolations(this);
     return violations.firstIn(target.path(violations::anyIn));
@@ -195,7 +201,7 @@ public final class ClassBinding extends UserBinding {
 
   @Override
   public FuzzTarget fuzz(String situation, List<Fault> faults, int maxFaults, Skips skips) {
-    return new ClassFuzzTarget(this, situation, faults, maxFaults, skips);
+    return new UserFuzzTarget(this, situation, faults, maxFaults, skips);
   }
 
   @Override

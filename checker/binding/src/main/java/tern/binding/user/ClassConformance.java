@@ -144,7 +144,7 @@ final class ClassConformance {
     public Optional<TraceView> counterexample() {
       return Optional.ofNullable((tern.checker.engine.Path<Object, Object>) result.approach())
           .map(path ->
-              ClassTrace.violating(
+              UserTrace.violating(
                   binding, path, new TraceEnd.Finite(), result.conclusion(sides())));
     }
 

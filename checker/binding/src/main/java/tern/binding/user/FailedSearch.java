@@ -61,7 +61,7 @@ record FailedSearch(
   private static Violation<Object, Object> violation(
       SpecBinding binding, String name, Path<Object, Object> path) {
     var line = "✗ " + Plain.of(name) + " does not hold after " + Text.count(path.length(), "step");
-    var view = ClassTrace.violating(binding, path, new TraceEnd.Finite(), List.of(line));
+    var view = UserTrace.violating(binding, path, new TraceEnd.Finite(), List.of(line));
     return new Violation<>(name, line, path, List.of(), it -> view.diagram(it, Detail.BRIEF));
   }
 

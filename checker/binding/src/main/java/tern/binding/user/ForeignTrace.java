@@ -68,7 +68,7 @@ public final class ForeignTrace {
     }
     var recording = new Recording(name, path.initial(), stepsFrom);
     var binding = new ClassBinding(name, ClassPath.DEFAULT, new TreeMap<>(), recording);
-    return new ClassTrace(binding, path, end, /* violates= */ !verdict.isEmpty(), verdict);
+    return new UserTrace(binding, path, end, /* violates= */ !verdict.isEmpty(), verdict);
   }
 
   /// Returns the title of a step, with the names of its parameters if the trace records them.

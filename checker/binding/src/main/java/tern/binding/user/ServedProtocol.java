@@ -62,8 +62,8 @@ public final class ServedProtocol {
         start.requireTask(result.found() ? Optional.of(result.way().size()) : Optional.empty());
       }
     }
-    return TraceView.pageData(ClassPage.heading(binding), steps(List.of(), /* known= */ 0))
-        .put("open", ClassPage.address(binding, new PageStart(titles, goal)))
+    return TraceView.pageData(UserPage.heading(binding), steps(List.of(), /* known= */ 0))
+        .put("open", UserPage.address(binding, new PageStart(titles, goal)))
         .put("served", true);
   }
 
@@ -77,7 +77,7 @@ public final class ServedProtocol {
           var json =
               watched(
                   titles,
-                  () -> graph.part(binding.name(), ClassPage.settings(binding), titles, known));
+                  () -> graph.part(binding.name(), UserPage.settings(binding), titles, known));
           kept = graph.size() <= MAX_KEPT_STATES ? graph : null;
           return json;
         });
@@ -134,13 +134,11 @@ public final class ServedProtocol {
         binding::name,
         () -> {
           try {
-            if (binding instanceof SpecBinding it) {
-              var _ = it.machine().spec().service(); // TLC's start is not timed
-            }
+            binding.spec().ifPresent(it -> it.spec().service()); // TLC's start is not timed
             return new Watchdog(time).call(work);
           } catch (HangException e) {
-            if (binding instanceof SpecBinding it) {
-              it.machine().spec().close();
+            if (binding.spec().isPresent()) {
+              binding.spec().get().spec().close();
             } else {
               hangs.put(request, binding.name() + ": " + e.getMessage());
             }

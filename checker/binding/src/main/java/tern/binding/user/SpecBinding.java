@@ -55,6 +55,11 @@ public final class SpecBinding extends UserBinding {
     return machine;
   }
 
+  @Override
+  Optional<SpecMachine> spec() {
+    return Optional.of(machine);
+  }
+
   /// Returns the binding of a system in Java, since TLC does not know the steps that a wrapper
   /// adds.
   @Override
@@ -154,6 +159,6 @@ public final class SpecBinding extends UserBinding {
             List.of(
                 "✗ " + SpecRequests.headline(it) + after,
                 "  " + Plain.of(String.valueOf(it.getMessage()))))
-        .map(lines -> ClassTrace.violating(this, path, new TraceEnd.Finite(), lines));
+        .map(lines -> UserTrace.violating(this, path, new TraceEnd.Finite(), lines));
   }
 }

@@ -44,7 +44,7 @@ record SpecCounterexample(Violation<Object, Object> violation, TraceView view) {
     var verdict = "✗ " + Plain.of(property + " does not hold " + place(end, stem));
     var view =
         withinConstraints
-            ? ClassTrace.violating(binding, whole, end, List.of(verdict))
+            ? UserTrace.violating(binding, whole, end, List.of(verdict))
             : ForeignTrace.recorded(binding.simpleName(), whole, end, List.of(verdict));
     return new SpecCounterexample(
         new Violation<>(

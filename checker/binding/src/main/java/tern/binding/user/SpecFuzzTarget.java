@@ -15,7 +15,7 @@ import tern.harness.Property;
 import tern.support.UserError;
 
 /// A TLA+ spec, prepared for the fuzzer.
-final class SpecFuzzTarget extends ClassFuzzTarget {
+final class SpecFuzzTarget extends UserFuzzTarget {
   private final SpecBinding spec;
 
   SpecFuzzTarget(

@@ -47,7 +47,7 @@ final class SpecNameCheck {
       var advice = renamed ? "; to compare only the states, add --without-names" : "";
       for (var step : extra) {
         var action = step.action().name();
-        if (step.side() == Side.SPEC && !ClassActions.withoutSearch(binding).contains(action)) {
+        if (step.side() == Side.SPEC && !UserActions.withoutSearch(binding).contains(action)) {
           requireEvent(action, binding, module, advice);
         }
         if (step.side() == Side.KERNEL && !specActions.contains(action)) {
@@ -64,7 +64,7 @@ final class SpecNameCheck {
       String action, UserBinding binding, SpecFile module, String advice) {
     var limits = new Limits(MAX_STATES, binding.limits().time(), binding.limits().heap());
     var graph = GoalSearch.explore(binding.name(), binding.system(), List.of(), limits);
-    var actions = ClassActions.afterSearch(binding, graph);
+    var actions = UserActions.afterSearch(binding, graph);
     if (graph.complete() && !actions.contains(action)) {
       throw new UserError(
           "%s: %s has no event named %s%s%s"

@@ -17,17 +17,17 @@ interface StateTranslation {
   /// @param step the number of the trace's step that the state is compared with; 0 at the start
   Value apply(Object state, int step);
 
-  /// Returns the translation of a trace that Tern has written: [ClassSteps#whole] or
-  /// [ClassSteps#state], whichever has given `initial`.
+  /// Returns the translation of a trace that Tern has written: [UserSteps#whole] or
+  /// [UserSteps#state], whichever has given `initial`.
   ///
   /// @param initial the trace's initial state; null if the trace has no states
   static StateTranslation startingIn(UserBinding binding, @Nullable Value initial) {
     boolean whole =
         initial == null
-            || (SpecNameCheck.variables(initial).equals(Set.of(ClassSteps.WHOLE))
+            || (SpecNameCheck.variables(initial).equals(Set.of(UserSteps.WHOLE))
                 && Walk.all(binding.system()).stream()
-                    .noneMatch(walk -> ClassSteps.state(walk.state()).equals(initial)));
-    return whole ? (state, _) -> ClassSteps.whole(state) : (state, _) -> ClassSteps.state(state);
+                    .noneMatch(walk -> UserSteps.state(walk.state()).equals(initial)));
+    return whole ? (state, _) -> UserSteps.whole(state) : (state, _) -> UserSteps.state(state);
   }
 
   /// Returns the translation of any trace. A trace without Tern's header comes from the spec, so it
@@ -38,12 +38,12 @@ interface StateTranslation {
     boolean hasVariables =
         binding.initial() instanceof Record || binding.system() instanceof SpecMapping;
     if (initial == null
-        || !ClassSteps.isOfSpec(trace)
+        || !UserSteps.isOfSpec(trace)
         || !hasVariables
-        || binding instanceof SpecBinding) {
+        || binding.spec().isPresent()) {
       return startingIn(binding, initial);
     }
-    var variables = ClassSteps.specVariables(binding);
+    var variables = UserSteps.specVariables(binding);
     var names = ByName.inferringFromSample();
     return (state, step) -> {
       var sample = steps.get(Math.min(step, steps.size() - 1)).state();

@@ -28,7 +28,7 @@ record TranslatedGraph(
     var states = new ArrayList<Object>();
     var numbers = new HashMap<Object, Integer>();
     for (int number = 0; number < graph.size(); number++) {
-      var state = ClassSteps.stateInDiff(graph.state(number));
+      var state = UserSteps.stateInDiff(graph.state(number));
       requireText(state, graph.state(number));
       states.add(state);
       numbers.put(state, number);
@@ -87,7 +87,7 @@ record TranslatedGraph(
     graph.forEachStep(
         number,
         (event, successor) -> {
-          var call = ClassSteps.call(event, ClassSteps.DIFF_NAMES);
+          var call = UserSteps.call(event, UserSteps.DIFF_NAMES);
           requireText(call, event);
           steps.add(new Step<>(call, states.get(successor)));
         });

@@ -16,6 +16,7 @@ import tern.binding.GoalSearch;
 import tern.binding.PageStart;
 import tern.binding.PropertyVerdicts;
 import tern.binding.TraceView;
+import tern.binding.spec.SpecMachine;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.engine.diff.Change;
@@ -68,6 +69,9 @@ public abstract sealed class UserBinding implements Binding<Object, Object, Obje
 
   /// Returns a binding without reductions that runs as `network`, a wrapper of the [#system].
   abstract ClassBinding runningAs(NodeSystem<Object, ?, ?, ?> network);
+
+  /// Returns the spec that TLC evaluates, or nothing if the protocol is written in Java.
+  abstract Optional<SpecMachine> spec();
 
   /// Returns a line with the failing part of each invariant that a state violates.
   Stream<String> failingParts(Object state) {
@@ -128,7 +132,7 @@ public abstract sealed class UserBinding implements Binding<Object, Object, Obje
 
   @Override
   public Predicate<Object> situation(String text) {
-    return new ClassPredicate(this, text).onStates();
+    return new UserPredicate(this, text).onStates();
   }
 
   /// Checks the liveness properties; throws a [UserError] if there are none.
@@ -155,7 +159,7 @@ public abstract sealed class UserBinding implements Binding<Object, Object, Obje
   @Override
   public ValuePath behaviour(Path<Object, Object> path) {
     return new ValuePath(
-        ClassSteps.state(path.initial()), path.steps().stream().map(ClassSteps::move).toList());
+        UserSteps.state(path.initial()), path.steps().stream().map(UserSteps::move).toList());
   }
 
   @Override
@@ -167,18 +171,18 @@ public abstract sealed class UserBinding implements Binding<Object, Object, Obje
 
   @Override
   public ObjectNode page(PageStart start) {
-    return ClassPage.data(this, start);
+    return UserPage.data(this, start);
   }
 
   /// Parses a trace; throws a `TraceFormatException` unless its states have the variables of this
   /// class.
   public Trace parse(String file, String text) {
-    return new ClassTraceFile(this).parse(file, text);
+    return new UserTraceFile(this).parse(file, text);
   }
 
   @Override
   public TraceReplay.Outcome replay(Trace trace) {
-    return TraceReplay.run(trace, ClassReplayTarget.of(this, trace));
+    return TraceReplay.run(trace, UserReplayTarget.of(this, trace));
   }
 
   @Override
@@ -201,8 +205,8 @@ public abstract sealed class UserBinding implements Binding<Object, Object, Obje
     return allowing.views().ofChange(change, labels);
   }
 
-  ClassViews views() {
-    return new ClassViews(this);
+  UserViews views() {
+    return new UserViews(this);
   }
 
   Stream<Property<Object>> livenessProperties() {

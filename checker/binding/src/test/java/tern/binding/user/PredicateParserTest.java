@@ -87,7 +87,7 @@ class PredicateParserTest {
             null,
             new Idle(),
             List.of(1));
-    return PredicateParser.parse(text, ClassSchemas.ofVariables(state).keySet(), Set.of())
+    return PredicateParser.parse(text, UserSchemas.ofVariables(state).keySet(), Set.of())
         .test()
         .test(new StateVariables(state, null, _ -> true));
   }

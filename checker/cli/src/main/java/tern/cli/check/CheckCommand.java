@@ -205,7 +205,7 @@ public final class CheckCommand extends BindingCommand {
     if (kernelOnly) {
       ignore("--tlc", "--kernel-only skips TLC");
     }
-    if (models.size() == 1 && isClass(models.getFirst())) {
+    if (models.size() == 1 && isUserProtocol(models.getFirst())) {
       var binding = loadClass(models.getFirst(), set.over(Map.of()));
       return checkClass(dropStale.applyTo(symmetry.applyTo(binding)));
     }

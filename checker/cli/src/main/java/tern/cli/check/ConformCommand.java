@@ -47,7 +47,7 @@ public final class ConformCommand extends BindingCommand {
 
   @Override
   protected Verdict run() {
-    if (!isClass(name)) {
+    if (!isUserProtocol(name)) {
       formats.checkClassOnly(this);
     }
     formats.check(json);

@@ -82,7 +82,7 @@ public final class DiffCommand extends BindingCommand {
   protected Verdict run() {
     formats.check();
     deadline = time.deadline();
-    if (words.stream().anyMatch(this::isClass)) {
+    if (words.stream().anyMatch(this::isUserProtocol)) {
       return Verdict.of(compareClasses().diff().equal());
     }
     refuseClassOptions();
@@ -152,7 +152,7 @@ public final class DiffCommand extends BindingCommand {
 
   private DiffReport<?, ?> compareClasses() {
     var first = words.getFirst();
-    if (words.size() == 2 && words.stream().allMatch(this::isClass)) {
+    if (words.size() == 2 && words.stream().allMatch(this::isUserProtocol)) {
       var components = set.over(Map.of());
       return compareInDetail(
           "the protocol", load(first, components), load(words.getLast(), components), words);

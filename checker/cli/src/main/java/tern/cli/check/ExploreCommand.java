@@ -123,7 +123,7 @@ public final class ExploreCommand extends ProtocolCommand {
               + (symmetry.wanted ? "--symmetry" : "--drop-stale"));
     }
     var resumeFile = checkpointOptions.check(name, skip);
-    if (isClass(name)) {
+    if (isUserProtocol(name)) {
       var binding = load(name, models.set.over(Map.of()));
       return explore(
           binding instanceof ClassBinding it ? dropStale.applyTo(symmetry.applyTo(it)) : binding);

@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tern.binding.Binding;
-import tern.binding.user.ClassPredicate;
+import tern.binding.user.UserPredicate;
 import tern.ceph.CephBinding;
 import tern.ceph.CephGoal;
 import tern.ceph.model.claims.Established;
@@ -109,7 +109,7 @@ public final class FindCommand extends ProtocolCommand {
         fewestFaults
             ? binding.analysis().orElseThrow().findWithFewestFaults(goal, notes::add)
             : binding.find(goal);
-    if (goal instanceof ClassPredicate predicate) {
+    if (goal instanceof UserPredicate predicate) {
       var doubts = predicate.doubts(/* isReached= */ search.path().isPresent());
       Warning.notes(doubts).forEach(it -> err().println(Plain.of(it.line())));
     }

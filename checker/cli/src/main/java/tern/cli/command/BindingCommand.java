@@ -59,13 +59,13 @@ public abstract class BindingCommand extends Subcommand {
   }
 
   /// Whether a command-line argument names a protocol for [#load] rather than one of Ceph's models.
-  public boolean isClass(String word) {
+  public boolean isUserProtocol(String word) {
     return classPath.isClass(word);
   }
 
   /// Throws a [UserError] if `names` has a class together with other classes or models.
   protected void requireSingleClass(List<String> names) {
-    if (names.size() > 1 && names.stream().anyMatch(this::isClass)) {
+    if (names.size() > 1 && names.stream().anyMatch(this::isUserProtocol)) {
       throw new UserError(
           "a class cannot be combined with other classes or models; name only one class");
     }
@@ -78,7 +78,7 @@ public abstract class BindingCommand extends Subcommand {
 
   /// Returns the named model or class with the settings in `head`, which the options override.
   protected Binding<?, ?, ?> bind(ModelOptions models, String name, TraceHeader head) {
-    if (isClass(name)) {
+    if (isUserProtocol(name)) {
       return load(name, models.set.over(head.set()));
     }
     refuseClassOptions();

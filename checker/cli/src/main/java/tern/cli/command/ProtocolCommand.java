@@ -63,8 +63,8 @@ public abstract class ProtocolCommand extends BindingCommand {
   }
 
   @Override
-  public boolean isClass(String word) {
-    return isSpec(word) || super.isClass(word);
+  public boolean isUserProtocol(String word) {
+    return isSpec(word) || super.isUserProtocol(word);
   }
 
   private static boolean isSpec(String word) {

@@ -290,7 +290,7 @@ public final class FuzzCommand extends ProtocolCommand {
       var target = task.newTarget();
       runs.add(() -> new FuzzRun(task, target, settings, this));
     }
-    if (options.wantsPage() && !options.faults().isEmpty() && !isClass(names.getFirst())) {
+    if (options.wantsPage() && !options.faults().isEmpty() && !isUserProtocol(names.getFirst())) {
       throw new UserError(
           "the page cannot show network faults of a model; remove --format or --network");
     }

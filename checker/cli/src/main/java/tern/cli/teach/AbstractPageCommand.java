@@ -164,7 +164,7 @@ abstract class AbstractPageCommand extends ProtocolCommand {
   /// over a class of the same name.
   private Binding<?, ?, ?> bindForTask(String model, SortedMap<String, String> set) {
     boolean loadsClass =
-        isClass(model)
+        isUserProtocol(model)
             && (ModelFile.isPath(model) || !ModelFile.isThere(Installation.models(), model));
     return loadsClass ? load(model, set) : ModelOptions.with(model, set);
   }

@@ -61,7 +61,7 @@ public final class ServeCommand extends AbstractPageCommand {
       return ofTrace(port, Path.of(name));
     }
     refuse(List.of("--model"), "%s requires a trace, as in tern serve TRACE %1$s MODEL");
-    return name != null && lessons.isEmpty() && isClass(name)
+    return name != null && lessons.isEmpty() && isUserProtocol(name)
         ? onDemand(port, bind(models, name), List.of())
         : super.server(port);
   }

@@ -34,7 +34,7 @@ public record TraceOpener(BindingCommand command, ModelOptions models, @Nullable
       return openForeign(file, text);
     }
     var name = Optional.ofNullable(model).or(() -> TraceOrigin.modelName(text));
-    if (name.isPresent() && command.isClass(name.get())) {
+    if (name.isPresent() && command.isUserProtocol(name.get())) {
       return openForClass(file, text, name.get());
     }
     command.refuseClassOptions();

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import tern.binding.predicate.Spelling;
-import tern.binding.user.ClassPage;
-import tern.binding.user.ClassPredicate;
 import tern.binding.user.UserBinding;
+import tern.binding.user.UserPage;
+import tern.binding.user.UserPredicate;
 import tern.cli.teach.lesson.UncheckedTask.Entry;
 import tern.engine.serve.PageGraph;
 import tern.engine.serve.StepNotEnabledException;
@@ -24,7 +24,7 @@ record ClassTaskSolver(
   @Override
   public Task.Setup setup() {
     return new Task.Setup(
-        binding.name(), ClassPage.settings(binding), /* repairs= */ "", /* rules= */ "");
+        binding.name(), UserPage.settings(binding), /* repairs= */ "", /* rules= */ "");
   }
 
   @Override
@@ -62,7 +62,7 @@ record ClassTaskSolver(
   @Override
   public Optional<List<String>> shortestPath(UncheckedTask task, List<String> begin) {
     var goal = task.get("goal");
-    var test = goal.attempt(() -> new ClassPredicate(binding, goal.value()));
+    var test = goal.attempt(() -> new UserPredicate(binding, goal.value()));
     var mistake = Spelling.mistake(goal.value(), binding.system(), graph.sample());
     if (mistake.isPresent()) {
       throw goal.error(mistake.get());
@@ -79,7 +79,7 @@ record ClassTaskSolver(
 
   /// Returns the graph as JSON for the page.
   String json() {
-    return requireFitsPage(place, () -> graph.json(binding.name(), ClassPage.settings(binding)));
+    return requireFitsPage(place, () -> graph.json(binding.name(), UserPage.settings(binding)));
   }
 
   /// Runs `work`, and reports a graph that is too large for the page as an error at `where`.
@@ -89,7 +89,7 @@ record ClassTaskSolver(
     } catch (TooLargeForPageException e) {
       throw new UserError(
           "%s: %s, or start later with begin"
-              .formatted(where, ClassPage.tooLargeMessage(binding, e, "set")),
+              .formatted(where, UserPage.tooLargeMessage(binding, e, "set")),
           e);
     }
   }

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import tern.binding.Binding;
-import tern.binding.user.ClassPage;
 import tern.binding.user.UserBinding;
+import tern.binding.user.UserPage;
 import tern.ceph.CephBinding;
 import tern.ceph.codec.ConstantLines;
 import tern.ceph.codec.ModelCodec;
@@ -150,7 +150,7 @@ public final class Course {
 
   private ClassTaskSolver classSolver(UserBinding binding, String place) {
     return classes.computeIfAbsent(
-        new ClassKey(binding.name(), ClassPage.settings(binding)),
+        new ClassKey(binding.name(), UserPage.settings(binding)),
         _ -> new ClassTaskSolver(binding, new PageGraph<>(binding.system()), place, warnings::add));
   }
 
@@ -167,7 +167,7 @@ public final class Course {
         defaultProtocol == null
             ? lessons.getFirst().parts().values().iterator().next().setup().model()
             : defaultProtocol.name();
-    data.put("title", models.containsKey(subject) ? subject : ClassPage.shortName(subject));
+    data.put("title", models.containsKey(subject) ? subject : UserPage.shortName(subject));
     return models.isEmpty() ? PageFile.of(data) : pageWithKernel(data);
   }
 
@@ -206,7 +206,7 @@ public final class Course {
       var freePlay = classSolver(binding, /* place= */ "");
       try {
         freePlay.graph().addStart(List.of());
-        graphs.put(freePlay, freePlay.graph().json(binding.name(), ClassPage.settings(binding)));
+        graphs.put(freePlay, freePlay.graph().json(binding.name(), UserPage.settings(binding)));
       } catch (TooLargeForPageException _) {
         // The lessons work without free play.
       }

@@ -14,10 +14,10 @@ import tern.harness.Walk;
 import tern.tla.trace.NdjsonTrace;
 import tools.jackson.databind.node.ObjectNode;
 
-/// A trace of the protocol in a user's class, with the text that explains how the trace ends.
+/// A trace of the protocol in a user's protocol, with the text that explains how the trace ends.
 ///
 /// @param conclusion the lines printed under the trace's sequence diagram
-record ClassTrace(
+record UserTrace(
     UserBinding binding,
     Path<Object, Object> path,
     TraceEnd end,
@@ -29,9 +29,9 @@ record ClassTrace(
   private static final String REPLAY_HINT = "Again: .replay(";
 
   /// Returns a trace that ends in a violation.
-  static ClassTrace violating(
+  static UserTrace violating(
       UserBinding binding, Path<Object, Object> path, TraceEnd end, List<String> conclusion) {
-    return new ClassTrace(binding, path, end, /* violates= */ true, conclusion);
+    return new UserTrace(binding, path, end, /* violates= */ true, conclusion);
   }
 
   private Walk<Object, Object, Object, Object> walk() {
@@ -46,7 +46,7 @@ record ClassTrace(
   @Override
   public List<ObjectNode> steps() {
     return path.steps().stream()
-        .map(step -> NdjsonTrace.step(ClassSteps.call(step.event())))
+        .map(step -> NdjsonTrace.step(UserSteps.call(step.event())))
         .toList();
   }
 
@@ -63,23 +63,23 @@ record ClassTrace(
 
   @Override
   public String ndjson() {
-    return new ClassTraceFile(binding).ndjson(path, end);
+    return new UserTraceFile(binding).ndjson(path, end);
   }
 
   @Override
   public String itf() {
-    return new ClassTraceFile(binding).itf(path, end);
+    return new UserTraceFile(binding).itf(path, end);
   }
 
   @Override
   public ObjectNode page() {
     return TraceView.pageData(
-        ClassPage.heading(binding),
+        UserPage.heading(binding),
         PageTrace.json(
             binding.system(),
             binding.properties(),
             binding.name(),
-            ClassPage.settings(binding),
+            UserPage.settings(binding),
             path,
             end,
             conclusion.stream().filter(it -> !it.startsWith(REPLAY_HINT)).toList()));

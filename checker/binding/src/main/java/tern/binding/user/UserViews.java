@@ -20,11 +20,11 @@ import tern.harness.Violation;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceReplay;
 
-/// Builds the views of the traces and the state graph of a user's class.
-record ClassViews(UserBinding binding) {
+/// Builds the views of the traces and the state graph of a user's protocol.
+record UserViews(UserBinding binding) {
   /// Returns the view of a replayed trace, which ends with the divergence or with any violations.
   TraceView ofReplay(Trace trace, TraceReplay.Outcome outcome) {
-    var target = ClassReplayTarget.of(binding, trace);
+    var target = UserReplayTarget.of(binding, trace);
     var behaviour = TraceReplay.run(trace, target).behaviour();
     Predicate<Object> violating = violations()::anyIn;
     var path = target.path(violating);
@@ -41,13 +41,13 @@ record ClassViews(UserBinding binding) {
       var ending = TraceConclusion.of(trace, divergence);
       conclusion = lines(ending.headline(), ending.lines());
     }
-    return new ClassTrace(binding, path, end, /* violates= */ !conclusion.isEmpty(), conclusion);
+    return new UserTrace(binding, path, end, /* violates= */ !conclusion.isEmpty(), conclusion);
   }
 
   /// Returns the view of a finite path, with a headline and notes under its diagram.
   TraceView ofPath(Path<Object, Object> path, String headline, List<String> notes) {
     boolean violates = violations().anyIn(path.last());
-    return new ClassTrace(binding, path, new TraceEnd.Finite(), violates, lines(headline, notes));
+    return new UserTrace(binding, path, new TraceEnd.Finite(), violates, lines(headline, notes));
   }
 
   /// Returns the view of a difference between two classes, of which this one allows the steps.
@@ -62,8 +62,8 @@ record ClassViews(UserBinding binding) {
         lines.add("  • %s: %s".formatted(it.path(), it.right() == null ? "absent" : it.right()));
       }
     }
-    var path = ClassReplayTarget.javaPathOf(binding, binding.behaviour(change.path()));
-    return new ClassTrace(binding, path, new TraceEnd.Finite(), /* violates= */ false, lines);
+    var path = UserReplayTarget.javaPathOf(binding, binding.behaviour(change.path()));
+    return new UserTrace(binding, path, new TraceEnd.Finite(), /* violates= */ false, lines);
   }
 
   /// Returns the view of a counterexample, which is infinite if it violates a liveness property.
@@ -73,7 +73,7 @@ record ClassViews(UserBinding binding) {
     boolean infinite =
         binding.livenessProperties().anyMatch(it -> it.name().equals(violation.property()));
     var end = infinite ? TraceEnd.forever(violation.cycle().size()) : new TraceEnd.Finite();
-    return ClassTrace.violating(
+    return UserTrace.violating(
         binding, path, end, PropertyVerdicts.verdictLines(binding, violation));
   }
 
@@ -91,9 +91,9 @@ record ClassViews(UserBinding binding) {
       if (violations().anyIn(state)) {
         marks.add(Mark.RED);
       }
-      dot.box(from, List.of(ClassSteps.state(state).toString()), marks);
+      dot.box(from, List.of(UserSteps.state(state).toString()), marks);
       graph.forEachStep(
-          from, (event, to) -> dot.arrow(from, to, ClassSteps.call(event).plain(), List.of()));
+          from, (event, to) -> dot.arrow(from, to, UserSteps.call(event).plain(), List.of()));
     }
     return dot.text(binding.name());
   }

@@ -16,9 +16,9 @@ import tern.tla.trace.Trace;
 import tern.tla.trace.ValuePath;
 import tern.tla.translate.ByName;
 
-/// Translates the states and events of a user's class to the TLA+ values and action calls that
+/// Translates the states and events of a user's protocol to the TLA+ values and action calls that
 /// traces contain.
-final class ClassSteps {
+final class UserSteps {
   /// The only variable of a state that is translated by [#whole].
   static final String WHOLE = "state";
 
@@ -27,7 +27,7 @@ final class ClassSteps {
 
   private static final Pattern CALL = Pattern.compile("(\\w+)\\((.+)\\)", Pattern.DOTALL);
 
-  private ClassSteps() {}
+  private UserSteps() {}
 
   /// Translates an event to an action call. An event that is not a record is parsed from its
   /// `toString`, such as `Ask(1)`.

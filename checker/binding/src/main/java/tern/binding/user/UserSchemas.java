@@ -21,17 +21,17 @@ import tern.tla.translate.ContainerKind;
 /// Describes the structure ([ValueSchema]) that the values of a Java type have in TLA+, as
 /// translated by [ByName]. Where a record type contains itself, the inner occurrence is described
 /// without fields.
-final class ClassSchemas {
+final class UserSchemas {
   private static final String TAG = "type";
 
   private final Set<Class<?>> visiting = new HashSet<>();
 
-  private ClassSchemas() {}
+  private UserSchemas() {}
 
   /// Returns the TLA+ structure (`ValueSchema`) of each component of a record class, by component
   /// name.
   static Map<String, ValueSchema> ofComponents(Class<?> record) {
-    return new ClassSchemas().record(record).fields();
+    return new UserSchemas().record(record).fields();
   }
 
   /// Returns the structure of variables, which are a record, a [World] or a map from their names.

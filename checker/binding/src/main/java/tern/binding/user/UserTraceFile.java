@@ -31,11 +31,11 @@ import tern.tla.trace.ValuePath;
 import tern.tla.trace.ValueSchema;
 import tern.tla.wire.ActionSignature;
 
-/// Writes and reads the trace files of a user's class.
+/// Writes and reads the trace files of a user's protocol.
 ///
 /// The formats require the names of actions and parameters to be TLA+ identifiers. Any other call
 /// is stored as the action `_`, with the parameters `action` and `params`.
-record ClassTraceFile(UserBinding binding) {
+record UserTraceFile(UserBinding binding) {
   private static final Pattern IDENTIFIER = Pattern.compile("\\w{1,100}");
   private static final String ESCAPED = "_";
   private static final String ACTION = "action";
@@ -73,7 +73,7 @@ record ClassTraceFile(UserBinding binding) {
   /// Replays a behaviour to find out whether it is ambiguous.
   private Ambiguity ambiguity(ValuePath behaviour) {
     boolean needsStates = binding.system().starts().size() > 1 || behaviour.moves().isEmpty();
-    var target = ClassReplayTarget.startingIn(binding, behaviour.initial());
+    var target = UserReplayTarget.startingIn(binding, behaviour.initial());
     for (int i = 0; i < behaviour.moves().size(); i++) {
       var move = behaviour.moves().get(i);
       // A reader takes a first action named Init for the initial state.
@@ -92,18 +92,18 @@ record ClassTraceFile(UserBinding binding) {
     ambiguity(behaviour).warnIfUnresolvable();
     var variables =
         hasVariables(path)
-            ? ClassSchemas.ofVariables(path.initial())
-            : Map.<String, ValueSchema>of(ClassSteps.WHOLE, ValueSchema.Atom.OTHER);
+            ? UserSchemas.ofVariables(path.initial())
+            : Map.<String, ValueSchema>of(UserSteps.WHOLE, ValueSchema.Atom.OTHER);
     return PrintableText.ofJson(
         ItfTrace.write(binding.head(), behaviour, variables, NamedCall::plain));
   }
 
   private static ValuePath behaviour(Path<Object, Object> path, TraceEnd end) {
-    Function<Object, Value> state = hasVariables(path) ? ClassSteps::state : ClassSteps::whole;
+    Function<Object, Value> state = hasVariables(path) ? UserSteps::state : UserSteps::whole;
     return new ValuePath(
         state.apply(path.initial()),
         path.steps().stream()
-            .map(it -> new ValuePath.Move(ClassSteps.call(it.event()), state.apply(it.next())))
+            .map(it -> new ValuePath.Move(UserSteps.call(it.event()), state.apply(it.next())))
             .toList(),
         end.repeated());
   }
@@ -114,7 +114,7 @@ record ClassTraceFile(UserBinding binding) {
     var type = path.initial().getClass();
     return (type.isRecord() || type == World.class)
         && Stream.of(type.getInterfaces()).noneMatch(Class::isSealed)
-        && !ClassSchemas.ofVariables(path.initial()).containsKey(TraceSpec.COUNTER)
+        && !UserSchemas.ofVariables(path.initial()).containsKey(TraceSpec.COUNTER)
         && path.steps().stream().allMatch(it -> it.next().getClass() == type);
   }
 
@@ -153,15 +153,15 @@ record ClassTraceFile(UserBinding binding) {
   /// Parses a trace; throws a [TraceFormatException] unless its first state has the variables of
   /// the class.
   Trace parse(String file, String text) {
-    var actions = new HashSet<>(ClassActions.withoutSearch(binding));
+    var actions = new HashSet<>(UserActions.withoutSearch(binding));
     actions.remove("Next"); // TLC also gives this name to steps that the class names more closely
-    var spec = new TraceSpec(ClassSchemas.ofVariables(binding.initial()), actions::contains);
+    var spec = new TraceSpec(UserSchemas.ofVariables(binding.initial()), actions::contains);
     var trace = TraceReader.parse(file, text, spec);
     TraceReader.requireRoom(file, trace);
-    if (binding.system() instanceof SpecMapping && ClassSteps.isOfSpec(trace)) {
+    if (binding.system() instanceof SpecMapping && UserSteps.isOfSpec(trace)) {
       // The spec's actions are not the class's events, so the states alone determine the steps.
       var variables =
-          ClassSchemas.ofVariables(ClassSteps.specVariables(binding).apply(binding.initial()));
+          UserSchemas.ofVariables(UserSteps.specVariables(binding).apply(binding.initial()));
       trace = TraceReader.parse(file, text, new TraceSpec(variables, _ -> false));
     }
     var first = trace.steps().getFirst();
@@ -176,9 +176,10 @@ record ClassTraceFile(UserBinding binding) {
   }
 
   private @Nullable NamedCall callOf(RecordedStep step) {
-    return binding instanceof SpecBinding it
+    var machine = binding.spec().orElse(null);
+    return machine != null
         ? step.callWith(action ->
-            it.machine()
+            machine
                 .spec()
                 .service()
                 .signatures()
@@ -195,8 +196,10 @@ record ClassTraceFile(UserBinding binding) {
             .toList();
     if (!expected.contains(given)) {
       boolean hasAlias =
-          binding instanceof SpecBinding it
-              && !it.machine().spec().config().names(Set.of("ALIAS")).isEmpty();
+          binding
+              .spec()
+              .filter(it -> !it.spec().config().names(Set.of("ALIAS")).isEmpty())
+              .isPresent();
       throw new TraceFormatException(
           file,
           line,
@@ -204,7 +207,7 @@ record ClassTraceFile(UserBinding binding) {
               .formatted(
                   binding.name(),
                   String.join(", ", given),
-                  binding instanceof SpecBinding ? "spec" : "class",
+                  binding.spec().isPresent() ? "spec" : "class",
                   String.join(", ", expected.getFirst()),
                   hasAlias
                       ? "; if TLC has printed it through the ALIAS, record it again without one"

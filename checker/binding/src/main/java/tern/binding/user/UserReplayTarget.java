@@ -21,13 +21,13 @@ import tern.tla.trace.Trace;
 import tern.tla.trace.ValuePath;
 import tern.tla.translate.ByName;
 
-/// Adapts a user's class to the [ReplayTarget] interface, so that traces can be replayed on it. The
-/// adapter only moves forwards, with [#follow].
+/// Adapts a user's protocol to the [ReplayTarget] interface, so that traces can be replayed on it.
+/// The adapter only moves forwards, with [#follow].
 ///
 /// A trace may not determine the state of the class: `NodeSystem.state` may leave out the channels,
 /// and different Java values may have the same TLA+ value. So the adapter follows every path that
 /// fits the trace.
-final class ClassReplayTarget implements ReplayTarget {
+final class UserReplayTarget implements ReplayTarget {
   private final StateTranslation translation;
   private final ByName<Object, Object> eventNames;
   private final Origin origin;
@@ -57,8 +57,8 @@ final class ClassReplayTarget implements ReplayTarget {
     static Origin of(Trace trace) {
       return switch (trace.format()) {
         case TLC_JSON -> TLC_JSON;
-        case NDJSON -> ClassSteps.isOfSpec(trace) ? SPEC_LOG : CLASS;
-        case OTHER -> ClassSteps.isOfSpec(trace) ? MODEL_CHECKER : CLASS;
+        case NDJSON -> UserSteps.isOfSpec(trace) ? SPEC_LOG : CLASS;
+        case OTHER -> UserSteps.isOfSpec(trace) ? MODEL_CHECKER : CLASS;
       };
     }
 
@@ -97,19 +97,19 @@ final class ClassReplayTarget implements ReplayTarget {
 
   /// Returns a target that starts in `begin` if that is an initial state of the protocol, and
   /// otherwise in the first initial state.
-  static ClassReplayTarget startingIn(UserBinding binding, Value begin) {
+  static UserReplayTarget startingIn(UserBinding binding, Value begin) {
     var translation = StateTranslation.startingIn(binding, begin);
-    return new ClassReplayTarget(binding, begin, translation, ClassSteps.NAMES, Origin.CLASS);
+    return new UserReplayTarget(binding, begin, translation, UserSteps.NAMES, Origin.CLASS);
   }
 
   /// Returns a target on which `trace` can be replayed.
-  static ClassReplayTarget of(UserBinding binding, Trace trace) {
+  static UserReplayTarget of(UserBinding binding, Trace trace) {
     var begin = trace.steps().getFirst().state();
     var translation = StateTranslation.of(binding, trace);
-    return new ClassReplayTarget(binding, begin, translation, ClassSteps.NAMES, Origin.of(trace));
+    return new UserReplayTarget(binding, begin, translation, UserSteps.NAMES, Origin.of(trace));
   }
 
-  private ClassReplayTarget(
+  private UserReplayTarget(
       UserBinding binding,
       @Nullable Value begin,
       StateTranslation translation,
@@ -119,7 +119,7 @@ final class ClassReplayTarget implements ReplayTarget {
     this.origin = origin;
     this.eventNames = eventNames;
     this.translation = translation;
-    this.spec = binding instanceof SpecBinding it ? it.machine() : null;
+    this.spec = binding.spec().orElse(null);
     var values = starts.stream().map(this::initialValue).toList();
     this.initial =
         values.stream()
@@ -247,7 +247,7 @@ final class ClassReplayTarget implements ReplayTarget {
                 it.walk(),
                 it.step(),
                 new ValuePath.Move(
-                    ClassSteps.call(it.step().event(), eventNames),
+                    UserSteps.call(it.step().event(), eventNames),
                     translation.apply(it.step().next(), stepsFollowed + 1)),
                 stepsFollowed + 1));
   }
@@ -299,10 +299,10 @@ final class ClassReplayTarget implements ReplayTarget {
 
   /// Converts a behaviour of the class's [TranslatedGraph] to a path of its Java states and events.
   static Path<Object, Object> javaPathOf(UserBinding binding, ValuePath behaviour) {
-    StateTranslation translation = (state, _) -> ClassSteps.stateInDiff(state);
+    StateTranslation translation = (state, _) -> UserSteps.stateInDiff(state);
     var target =
-        new ClassReplayTarget(
-            binding, behaviour.initial(), translation, ClassSteps.DIFF_NAMES, Origin.CLASS);
+        new UserReplayTarget(
+            binding, behaviour.initial(), translation, UserSteps.DIFF_NAMES, Origin.CLASS);
     behaviour.moves().forEach(move -> target.follow(move.call(), move.next()));
     return target.path(_ -> true);
   }

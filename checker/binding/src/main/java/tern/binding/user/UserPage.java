@@ -13,16 +13,16 @@ import tern.engine.serve.TooLargeForPageException;
 import tern.support.UserError;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The browser page for a user's class: its heading, its graph, and the address to open.
-public final class ClassPage {
-  private ClassPage() {}
+/// The browser page for a user's protocol: its heading, its graph, and the address to open.
+public final class UserPage {
+  private UserPage() {}
 
   static ObjectNode data(UserBinding binding, PageStart start) {
     var graph = new PageGraph<>(binding.system());
     var goal = start.goal();
     try {
       if (goal != null) {
-        graph.addGoal(goal.strip(), new ClassPredicate(binding, goal));
+        graph.addGoal(goal.strip(), new UserPredicate(binding, goal));
       }
       var address = address(binding, new PageStart(graph.addStart(start.steps()), goal));
       if (goal != null) {
@@ -39,7 +39,7 @@ public final class ClassPage {
 
   /// Returns the protocol's name on the page: the name as given, without its package.
   static String heading(UserBinding binding) {
-    return binding instanceof SpecBinding ? binding.simpleName() : shortName(binding.name());
+    return binding.spec().isPresent() ? binding.simpleName() : shortName(binding.name());
   }
 
   /// Returns the name of a class or file without its package, directory and extension.
@@ -67,7 +67,7 @@ public final class ClassPage {
 
   /// Returns the error for a protocol that does not fit the page, with ways to make it smaller.
   private static UserError tooLarge(UserBinding binding, TooLargeForPageException cause) {
-    var command = binding instanceof SpecBinding ? "explore" : "check";
+    var command = binding.spec().isPresent() ? "explore" : "check";
     return new UserError(
         "%s, start later with --steps, show only a counterexample with tern %s %s --format html, or compute each step on demand with tern serve %3$s"
             .formatted(tooLargeMessage(binding, cause, "--set"), command, binding.arguments()),

@@ -6,23 +6,22 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import tern.binding.spec.SpecMachine;
 import tern.engine.explore.StateGraph;
 import tern.harness.ActorEvent;
 import tern.harness.Walk;
 
-/// Finds the names of the actions of a user's class.
-final class ClassActions {
-  private ClassActions() {}
+/// Finds the names of the actions of a user's protocol.
+final class UserActions {
+  private UserActions() {}
 
   /// Returns the names of the actions that can be found without exploring any further states. These
   /// are the actions of the events enabled in the initial state. If such an event belongs to an
   /// enum or a sealed interface, all other members of that type count too.
   static Set<String> withoutSearch(UserBinding binding) {
-    var names =
-        new LinkedHashSet<>(
-            binding instanceof SpecBinding it ? it.machine().actions() : Set.<String>of());
+    var names = new LinkedHashSet<>(binding.spec().map(SpecMachine::actions).orElse(Set.of()));
     for (var step : new Walk<>(binding.system()).steps()) {
-      names.add(ClassSteps.call(step.event()).action());
+      names.add(UserSteps.call(step.event()).action());
       names.addAll(alternatives(step.event().getClass()));
     }
     return names;
@@ -52,7 +51,7 @@ final class ClassActions {
 
   private static Stream<Class<?>> leaves(Class<?> type) {
     return type.isSealed()
-        ? Stream.of(type.getPermittedSubclasses()).flatMap(ClassActions::leaves)
+        ? Stream.of(type.getPermittedSubclasses()).flatMap(UserActions::leaves)
         : Stream.of(type);
   }
 }

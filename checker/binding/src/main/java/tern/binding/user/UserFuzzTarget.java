@@ -32,7 +32,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A user's protocol, prepared for the fuzzer.
-sealed class ClassFuzzTarget implements FuzzTarget permits SpecFuzzTarget {
+sealed class UserFuzzTarget implements FuzzTarget permits SpecFuzzTarget {
   /// The class as the user wrote it.
   private final UserBinding binding;
 
@@ -52,7 +52,7 @@ sealed class ClassFuzzTarget implements FuzzTarget permits SpecFuzzTarget {
   ///
   /// @param situation the predicate to search for; empty for none
   /// @param maxFaults the maximum number of network faults in one walk
-  ClassFuzzTarget(
+  UserFuzzTarget(
       UserBinding binding, String situation, List<Fault> faults, int maxFaults, Skips skips) {
     this.binding = binding;
     this.withFaults =
@@ -115,7 +115,7 @@ sealed class ClassFuzzTarget implements FuzzTarget permits SpecFuzzTarget {
     return traceOf(follow(steps), withFaults::failingParts);
   }
 
-  ClassTrace traceOf(List<String> steps) {
+  UserTrace traceOf(List<String> steps) {
     return traceOf(follow(steps), _ -> Stream.empty());
   }
 
@@ -124,7 +124,7 @@ sealed class ClassFuzzTarget implements FuzzTarget permits SpecFuzzTarget {
   }
 
   /// Returns the trace of a schedule, with the lines that `explanation` gives for its last state.
-  private ClassTrace traceOf(
+  private UserTrace traceOf(
       ReplayedSchedule<Object, Object> schedule, Function<Object, Stream<String>> explanation) {
     var states = schedule.states();
     var taken =
@@ -136,7 +136,7 @@ sealed class ClassFuzzTarget implements FuzzTarget permits SpecFuzzTarget {
     conclusion.addAll(conclusion.size() - 1, parts); // before the call that replays the steps
     boolean staysForever =
         withFaults.livenessProperties().map(Property::name).anyMatch(schedule.violated()::contains);
-    return new ClassTrace(
+    return new UserTrace(
         withFaults,
         path,
         staysForever ? new TraceEnd.Stays() : new TraceEnd.Finite(),

@@ -19,7 +19,7 @@ import tern.support.UserError;
 
 /// A predicate that a user writes on a class or spec. It may name the state's variables, the
 /// properties, and a spec's parameterless operators.
-public final class ClassPredicate implements PageGoal<Object>, Predicate<Object> {
+public final class UserPredicate implements PageGoal<Object>, Predicate<Object> {
   private final @Nullable SpecMachine spec;
 
   /// The tests of the properties and operators that the state alone decides.
@@ -29,10 +29,10 @@ public final class ClassPredicate implements PageGoal<Object>, Predicate<Object>
   private final List<Property<Object>> named;
 
   /// Parses a predicate; throws a [UserError] if it is malformed.
-  public ClassPredicate(UserBinding binding, String text) {
-    var machine = binding instanceof SpecBinding it ? it.machine() : null;
+  public UserPredicate(UserBinding binding, String text) {
+    var machine = binding.spec().orElse(null);
     this.spec = machine;
-    var variables = new HashSet<>(ClassSchemas.ofVariables(binding.initial()).keySet());
+    var variables = new HashSet<>(UserSchemas.ofVariables(binding.initial()).keySet());
     if (machine != null) {
       for (var operator : machine.spec().parameterless()) {
         variables.add(operator);
@@ -69,7 +69,7 @@ public final class ClassPredicate implements PageGoal<Object>, Predicate<Object>
   }
 
   /// Returns this predicate; throws a [UserError] if it needs more than a state.
-  ClassPredicate onStates() {
+  UserPredicate onStates() {
     for (var name : parsed.properties()) {
       if (!tests.containsKey(name)) {
         throw needsSteps(name);
