@@ -109,7 +109,7 @@
               <excludeGroupIds>${project.groupId}</excludeGroupIds>
             </configuration>
           </execution>
-          <!-- The launcher needs Lombok to compile a file of the kernel without Maven. -->
+          <!-- The launcher needs Lombok to compile a file of the kernel or the engine without Maven. -->
           <execution>
             <id>processors</id>
             <phase>compile</phase>

@@ -19,8 +19,14 @@
     <groups>${tests.rest}</groups>
   </properties>
 
-  <!-- The libraries whose containers the engine reads without depending on them. -->
   <dependencies>
+    <!-- @With; nothing of it is left at run time. -->
+    <dependency>
+      <groupId>org.projectlombok</groupId>
+      <artifactId>lombok</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <!-- The libraries whose containers the engine reads without depending on them. -->
     <dependency>
       <groupId>io.vavr</groupId>
       <artifactId>vavr</artifactId>
@@ -58,6 +64,19 @@
             <configuration><sources><source>src/test/shared</source></sources></configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <annotationProcessorPaths combine.children="append">
+            <!-- The copies of records that are annotated with @With. -->
+            <path>
+              <groupId>org.projectlombok</groupId>
+              <artifactId>lombok</artifactId>
+              <version>${lombok.version}</version>
+            </path>
+          </annotationProcessorPaths>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -1,7 +1,6 @@
 package tern.harness;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -43,7 +42,7 @@ public final class Check<S, E> {
   public static final Limits DEFAULT_LIMITS =
       new Limits(10_000_000, Duration.ofMinutes(10), Runtime.getRuntime().maxMemory());
 
-  final CheckPlan<S, E> plan;
+  private CheckPlan<S, E> plan;
 
   @Internal
   public Check(CheckPlan<S, E> plan) {
@@ -81,7 +80,7 @@ public final class Check<S, E> {
   ///
   /// @throws InvalidProtocolException if two properties have one name
   public Check<S, E> check(List<Property<S>> more) {
-    plan.add(more);
+    plan = plan.adding(more);
     return this;
   }
 
@@ -147,9 +146,7 @@ public final class Check<S, E> {
   /// fair, whatever the protocol [declares][Assumes#fairness] (default: the protocol's declaration,
   /// or else [Fairness#byDefault]).
   public Check<S, E> fair(Fairness<?>... more) {
-    var all = new ArrayList<Fairness<?>>(plan.fairness == null ? List.of() : plan.fairness);
-    all.addAll(List.of(more));
-    plan.fairness = all;
+    plan = plan.assuming(List.of(more));
     return this;
   }
 
@@ -157,7 +154,7 @@ public final class Check<S, E> {
   /// bounds. As with TLC's `CONSTRAINT`, a state outside the bound is checked, but not explored
   /// further. It is neither a deadlock nor the end of a behaviour.
   public Check<S, E> bound(Predicate<S> within) {
-    plan.bounds.add(Objects.requireNonNull(within, "within"));
+    plan = plan.boundedBy(Objects.requireNonNull(within, "within"));
     return this;
   }
 
@@ -169,13 +166,13 @@ public final class Check<S, E> {
   /// leaves liveness properties [undecided][Result#undecided], so it passes only if you [#skip]
   /// them.
   public Check<S, E> symmetry() {
-    plan.symmetric = true;
+    plan = plan.withSymmetric(true);
     return this;
   }
 
   /// Like [#symmetry()], with a function that does the job of [Symmetric#representative].
   public Check<S, E> symmetry(UnaryOperator<S> representative) {
-    plan.representative = Objects.requireNonNull(representative, "representative");
+    plan = plan.withRepresentative(Objects.requireNonNull(representative, "representative"));
     return symmetry();
   }
 
@@ -200,7 +197,7 @@ public final class Check<S, E> {
   /// - a property or a bound reads the network, or the budget `losses` or `duplicates`;
   /// - a [property of steps][#everyStep] does not allow a step that changes no actor.
   public Check<S, E> dropStaleMessages() {
-    plan.dropsStale = true;
+    plan = plan.withDropsStale(true);
     return this;
   }
 
@@ -208,38 +205,38 @@ public final class Check<S, E> {
   /// The name `Served` also covers `Served(1)`. The result lists what was skipped, and the run
   /// throws an [InvalidProtocolException] for an unknown name.
   public Check<S, E> skip(String name) {
-    return skipping(plan.skips.with(name));
+    return skipping(plan.skips().with(name));
   }
 
   /// Sets all that is [skipped][#skip].
   @Internal
   public Check<S, E> skipping(Skips skips) {
-    plan.skips = skips;
+    plan = plan.withSkips(skips);
     return this;
   }
 
   /// Sets the number of states at which the search gives up (default: ten million).
   public Check<S, E> maxStates(int states) {
-    return within(new Limits(states, plan.limits.time(), plan.limits.heap()));
+    return within(new Limits(states, plan.limits().time(), plan.limits().heap()));
   }
 
   /// Sets the time after which the search gives up (default: ten minutes). If a step or a property
   /// still loops or blocks then, the run throws, or warns if it has found a violation.
   public Check<S, E> maxTime(Duration time) {
-    return within(new Limits(plan.limits.states(), time, plan.limits.heap()));
+    return within(new Limits(plan.limits().states(), time, plan.limits().heap()));
   }
 
   /// Sets the depth at which the search gives up (default: none). As in the result, the depth
   /// counts states, so the search checks those within `depth - 1` steps of an initial state.
   public Check<S, E> maxDepth(int depth) {
-    plan.earlyStop = new EarlyStop(depth, plan.earlyStop.afterViolation());
+    plan = plan.withEarlyStop(new EarlyStop(depth, plan.earlyStop().afterViolation()));
     return this;
   }
 
   /// Stops the search at the first violation. The other properties may then be
   /// [undecided][Result#undecided].
   public Check<S, E> untilFirst() {
-    plan.earlyStop = new EarlyStop(plan.earlyStop.depth(), /* afterViolation= */ 0);
+    plan = plan.withEarlyStop(new EarlyStop(plan.earlyStop().depth(), /* afterViolation= */ 0));
     return this;
   }
 
@@ -248,49 +245,49 @@ public final class Check<S, E> {
     if (threads < 1) {
       throw new IllegalArgumentException("threads must be at least 1: " + threads);
     }
-    plan.threads = threads;
+    plan = plan.withThreads(threads);
     return this;
   }
 
   /// Sets the limits of the search (default: ten million states, ten minutes and the JVM's heap).
   @Internal
   public Check<S, E> within(Limits limits) {
-    plan.limits = limits;
+    plan = plan.withLimits(limits);
     return this;
   }
 
   /// Sets the conditions under which the search stops before its limits.
   @Internal
   public Check<S, E> stopping(EarlyStop conditions) {
-    plan.earlyStop = conditions;
+    plan = plan.withEarlyStop(conditions);
     return this;
   }
 
   /// Leaves out the properties that fail a test.
   @Internal
   public Check<S, E> only(Predicate<Property<S>> isAsked) {
-    plan.isAsked = isAsked;
+    plan = plan.withIsAsked(isAsked);
     return this;
   }
 
   /// Gives no verdict on the questions that pass a test. The graph still has their counts.
   @Internal
   public Check<S, E> onlyCounting(Predicate<Question<S, ?>> isCounted) {
-    plan.hasVerdict = isCounted.negate();
+    plan = plan.withHasVerdict(isCounted.negate());
     return this;
   }
 
   /// Replaces the search by one that runs on other machines, and so leaves liveness undecided.
   @Internal
   public Check<S, E> distributedBy(SearchSpace.Search<S, E> search) {
-    plan.isDistributed = true;
+    plan = plan.withDistributed(true);
     return searchedBy(search);
   }
 
   /// Replaces the search, for example by one that saves checkpoints.
   @Internal
   public Check<S, E> searchedBy(SearchSpace.Search<S, E> search) {
-    plan.search = search;
+    plan = plan.withSearch(search);
     return this;
   }
 
@@ -309,14 +306,14 @@ public final class Check<S, E> {
   ///   property changes a state
   /// @throws tern.engine.system.ExplorationException if [NodeSystem#state] throws
   public Result<S, E> run() {
-    return runUntil(plan.earlyStop);
+    return runUntil(plan.earlyStop());
   }
 
   /// Like [#run()], but reports to a listener meanwhile, and also returns the result of a search
   /// that has reached a limit without a violation, or that a `Fallible` protocol has ended.
   @Internal
   public Result<S, E> run(CheckListener<S, E> listener) {
-    return new CheckRun<>(plan, listener).until(plan.earlyStop);
+    return new CheckRun<>(plan, listener).until(plan.earlyStop());
   }
 
   private Result<S, E> runUntil(EarlyStop stop) {
@@ -335,8 +332,9 @@ public final class Check<S, E> {
   /// @throws AssertionError with each violation, or with the reason why the check is not decided.
   ///   The diagrams are its cause.
   public Result<S, E> requireHolds() {
-    int states = Math.min(plan.earlyStop.afterViolation(), EarlyStop.SMALL_SEARCH);
+    int states = Math.min(plan.earlyStop().afterViolation(), EarlyStop.SMALL_SEARCH);
     boolean whenAllViolated = PropertyLists.liveness(plan.asked()).isEmpty();
-    return runUntil(new EarlyStop(plan.earlyStop.depth(), states, whenAllViolated)).requireHolds();
+    return runUntil(new EarlyStop(plan.earlyStop().depth(), states, whenAllViolated))
+        .requireHolds();
   }
 }

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import lombok.With;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.InvalidProtocolException;
@@ -29,62 +30,82 @@ import tern.harness.Fairness;
 import tern.harness.Property;
 import tern.harness.Symmetric;
 
-/// The settings that a [Check] has collected, and the search space that follows from them.
-public final class CheckPlan<S, E> {
-  /// The protocol without reductions, and the questions that are not properties.
-  private final SearchSpace<S, ?, E> protocol;
+/// The settings that a [Check] has collected, and the search space that follows from them. Only
+/// commands change `isAsked`, `hasVerdict`, `search` and `isDistributed`.
+///
+/// @param protocol the protocol without reductions, and the questions that are not properties
+/// @param fairness the fairness that was given to [Check#fair], or null if the protocol's own
+///   applies
+/// @param representative the function that was given to [Check#symmetry(UnaryOperator)], or null if
+///   the protocol's own symmetry applies
+/// @param isDistributed whether the search keeps no steps, which the check of liveness needs
+@With
+public record CheckPlan<S, E>(
+    SearchSpace<S, ?, E> protocol,
+    FieldWatch fields,
+    List<Property<S>> properties,
+    List<Predicate<S>> bounds,
+    @Nullable List<Fairness<?>> fairness,
+    boolean symmetric,
+    @Nullable UnaryOperator<S> representative,
+    boolean dropsStale,
+    int threads,
+    Limits limits,
+    EarlyStop earlyStop,
+    Skips skips,
+    Predicate<Property<S>> isAsked,
+    Predicate<Question<S, ?>> hasVerdict,
+    SearchSpace.Search<S, E> search,
+    boolean isDistributed) {
 
-  public final List<Predicate<S>> bounds = new ArrayList<>();
-  List<Property<S>> properties = List.of();
-
-  /// The fairness that was given to [Check#fair], or null if the protocol's own applies.
-  public @Nullable List<Fairness<?>> fairness;
-
-  public boolean symmetric;
-
-  /// The function that was given to [Check#symmetry(UnaryOperator)], or null if the protocol's own
-  /// symmetry applies.
-  public @Nullable UnaryOperator<S> representative;
-
-  public boolean dropsStale;
-  public int threads = Runtime.getRuntime().availableProcessors();
-  public Limits limits = Check.DEFAULT_LIMITS;
-  public EarlyStop earlyStop = EarlyStop.NEVER;
-  public Skips skips = Skips.NONE;
-
-  // The settings that only commands change; see the methods of Check.
-  public Predicate<Property<S>> isAsked = _ -> true;
-  public Predicate<Question<S, ?>> hasVerdict = _ -> true;
-  public SearchSpace.Search<S, E> search = SearchSpace::explore;
-
-  /// Whether the search keeps no steps, which the check of liveness needs.
-  public boolean isDistributed;
-
-  final FieldWatch fields;
-
-  <N> CheckPlan(Trial<S, N, E> trial, List<Question<S, N>> questions) {
-    this.protocol = new SearchSpace<>(trial.protocol, List.copyOf(questions));
-    this.fields = trial.fields;
+  /// Returns the default settings, without any property.
+  static <S, N, E> CheckPlan<S, E> of(Trial<S, N, E> trial, List<Question<S, N>> questions) {
+    return new CheckPlan<>(
+        new SearchSpace<>(trial.protocol, List.copyOf(questions)),
+        trial.fields,
+        /* properties= */ List.of(),
+        /* bounds= */ List.of(),
+        /* fairness= */ null,
+        /* symmetric= */ false,
+        /* representative= */ null,
+        /* dropsStale= */ false,
+        Runtime.getRuntime().availableProcessors(),
+        Check.DEFAULT_LIMITS,
+        EarlyStop.NEVER,
+        Skips.NONE,
+        /* isAsked= */ _ -> true,
+        /* hasVerdict= */ _ -> true,
+        SearchSpace::explore,
+        /* isDistributed= */ false);
   }
 
-  public void add(List<Property<S>> more) {
+  public CheckPlan<S, E> adding(List<Property<S>> more) {
     var all = PropertyLists.union(properties, more);
     var others = protocol.questions().stream().map(Question::name);
     PropertyGuard.requireDistinct(Stream.concat(all.stream().map(Property::name), others).toList());
-    properties = all;
+    return withProperties(all);
+  }
+
+  public CheckPlan<S, E> assuming(List<Fairness<?>> more) {
+    return withFairness(
+        fairness == null ? more : Stream.concat(fairness.stream(), more.stream()).toList());
+  }
+
+  public CheckPlan<S, E> boundedBy(Predicate<S> within) {
+    return withBounds(Stream.concat(bounds.stream(), Stream.of(within)).toList());
   }
 
   /// Returns the protocol under the chosen bounds and reductions. Its questions begin with those of
   /// the [#decidable] properties.
   public SearchSpace<S, ?, E> space() {
-    return symmetric || dropsStale ? withProperties(reduced(), List.of()) : bounded(protocol);
+    return symmetric || dropsStale ? spaceOf(reduced(), List.of()) : bounded(protocol);
   }
 
   private <N> SearchSpace<S, N, E> bounded(SearchSpace<S, N, E> whole) {
-    return withProperties(Guard.within(whole.system(), bounds), whole.questions());
+    return spaceOf(Guard.within(whole.system(), bounds), whole.questions());
   }
 
-  private <N> SearchSpace<S, N, E> withProperties(
+  private <N> SearchSpace<S, N, E> spaceOf(
       NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions) {
     var searched = dropsStale ? staleReduction().searched(decidable()) : decidable();
     if (symmetric) {

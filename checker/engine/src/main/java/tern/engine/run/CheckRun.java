@@ -47,24 +47,24 @@ public final class CheckRun<S, E> implements ExploreProgress {
 
   private Result<S, E> search(EarlyStop stop) {
     plan.requireKnownSkips();
-    var watchdog = new Watchdog(plan.limits.time());
+    var watchdog = new Watchdog(plan.limits().time());
     if (Guard.runsUserCode(plan.system())) {
       watchdog.run(() ->
-          IgnoredDeclarations.refuse(plan.system(), plan.properties, plan.missingAssumptions()));
+          IgnoredDeclarations.refuse(plan.system(), plan.properties(), plan.missingAssumptions()));
     }
-    if (!plan.bounds.isEmpty()) { // the trial run has tested the protocol's own
+    if (!plan.bounds().isEmpty()) { // the trial run has tested the protocol's own
       watchdog.run(
-          () -> PurityCheck.requireStartWithinBound(Guard.within(plan.system(), plan.bounds)));
+          () -> PurityCheck.requireStartWithinBound(Guard.within(plan.system(), plan.bounds())));
     }
     var ofLiveness =
         PropertyLists.liveness(plan.decidable()).stream()
             .flatMap(it -> Stream.of(it.premise(), it.test()))
             .toList();
-    var explorer = new Explorer(plan.threads).catching().stopping(stop).exactFor(ofLiveness);
+    var explorer = new Explorer(plan.threads()).catching().stopping(stop).exactFor(ofLiveness);
     StateGraph<S, E> graph;
     Result.Failure failure = null;
     try {
-      graph = plan.search.run(plan.space(), explorer, plan.limits, this);
+      graph = plan.search().run(plan.space(), explorer, plan.limits(), this);
     } catch (InvalidProtocolException e) {
       if (failedGraph == null || !(plan.system() instanceof Fallible fallible)) {
         throw e;

@@ -36,7 +36,7 @@ final class Counterexamples<S, E> {
   Counterexamples(CheckPlan<S, E> plan, StateGraph<S, E> graph) {
     this.plan = plan;
     this.graph = graph;
-    this.reduction = plan.symmetric ? plan.reduction() : null;
+    this.reduction = plan.symmetric() ? plan.reduction() : null;
   }
 
   /// Returns the violation that a running search has reported under this name, if it has a verdict.
@@ -44,7 +44,7 @@ final class Counterexamples<S, E> {
     for (int i = 0; i < graph.questions().size(); i++) {
       var question = graph.questions().get(i);
       if (question.name().equals(name) && graph.verdicts().get(i).witness().isPresent()) {
-        return plan.hasVerdict.test(question) ? Optional.of(ofQuestion(i)) : Optional.empty();
+        return plan.hasVerdict().test(question) ? Optional.of(ofQuestion(i)) : Optional.empty();
       }
     }
     return Optional.ofNullable(errors(graph.caught()).get(name)).map(Supplier::get);

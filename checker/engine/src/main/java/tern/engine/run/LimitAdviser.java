@@ -59,7 +59,7 @@ public final class LimitAdviser<S> {
   }
 
   public Limits limits() {
-    return check.limits;
+    return check.limits();
   }
 
   /// Implements `Result.advice` for a search without a violation.
@@ -87,7 +87,7 @@ public final class LimitAdviser<S> {
               .formatted(Plain.of(String.join(" and ", reductionsLeftOut))));
     }
     Optional<Ignored<S>> ignored =
-        check.system() instanceof ActorSystem && !check.dropsStale
+        check.system() instanceof ActorSystem && !check.dropsStale()
             ? OptionalWork.attempt(this::measureIgnored)
             : Optional.empty();
     ignored

@@ -66,7 +66,7 @@ final class ResultBuilder<S, E> {
     violations.forEach(onViolation);
     int count =
         PropertyLists.liveness(checked).size()
-            + (int) graph.questions().stream().filter(plan.hasVerdict).count();
+            + (int) graph.questions().stream().filter(plan.hasVerdict()).count();
     boolean reliesOnSample = sample.states > 0 && graph.complete() && violations.size() < count;
     if (reliesOnSample && !graph.provesSymmetry()) {
       warnings.add(
@@ -75,17 +75,17 @@ final class ResultBuilder<S, E> {
     }
     reportInterruption(liveness, sample);
     if (violations.isEmpty() && failure == null) {
-      watchdog.run(plan.fields::requireUnchanged);
+      watchdog.run(plan.fields()::requireUnchanged);
     }
     boolean passes = violations.isEmpty() && graph.complete();
     addWarnings(passes);
     return new Result<>(
         graph,
-        new Decisions<>(checked, unchecked(plan.properties), count, violations, undecided),
+        new Decisions<>(checked, unchecked(plan.properties()), count, violations, undecided),
         new ResultRemarks(
             liveness.fairness().orElse(""),
             warnings,
-            plan.skips,
+            plan.skips(),
             sample.states,
             passes ? neverHappened() : List.of()),
         new LimitAdviser<>(plan, graph),
@@ -106,7 +106,7 @@ final class ResultBuilder<S, E> {
     graph.equalValuesDoubt().filter(_ -> graph.complete()).ifPresent(warnings::add);
     warnings.addAll(VacuousPasses.ofNetwork(system));
     if (!violations.isEmpty()) {
-      probe(() -> plan.fields.change().map(Throwable::getMessage).stream().toList());
+      probe(() -> plan.fields().change().map(Throwable::getMessage).stream().toList());
     }
     if (passes && graph.transitions() == 0) {
       warnings.add(Warning.note("the search took no step, so only the start was checked"));
@@ -175,7 +175,7 @@ final class ResultBuilder<S, E> {
 
   private void addQuestion(int index) {
     var question = graph.questions().get(index);
-    if (!plan.hasVerdict.test(question)) {
+    if (!plan.hasVerdict().test(question)) {
       return;
     }
     var verdict = graph.verdicts().get(index);

@@ -37,7 +37,7 @@ public final class Trial<S, N, E> {
   }
 
   public Check<S, E> check(List<Question<S, N>> questions) {
-    return new Check<>(new CheckPlan<>(this, questions)).check(PropertyLists.declaredBy(protocol));
+    return new Check<>(CheckPlan.of(this, questions)).check(PropertyLists.declaredBy(protocol));
   }
 
   /// Returns a fuzzer with the properties that the protocol declares.
