@@ -1,9 +1,9 @@
 package tern.binding;
 
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import tern.support.ClassOrigin;
 
 /// The clone or the unpacked distribution that Tern runs from.
 public final class Installation {
@@ -24,8 +24,7 @@ public final class Installation {
 
   /// Returns the directory above that of this class's jar, if it has the spec.
   private static Optional<Path> distribution() {
-    var jar = Installation.class.getProtectionDomain().getCodeSource().getLocation();
-    return Optional.ofNullable(Path.of(URI.create(jar.toString())).getParent())
+    return Optional.ofNullable(ClassOrigin.of(Installation.class).getParent())
         .map(Path::getParent)
         .filter(it -> Files.isDirectory(it.resolve("spec")));
   }

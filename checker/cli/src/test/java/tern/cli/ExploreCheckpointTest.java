@@ -20,8 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tern.ceph.codec.ClusterCodec;
 import tern.cli.MainTest.Outcome;
 import tern.engine.explore.Explorer;
+import tern.support.ClassOrigin;
 import tern.support.JavaLauncher;
 
 class ExploreCheckpointTest {
@@ -142,22 +144,22 @@ class ExploreCheckpointTest {
     assertEquals(findings(whole), findings(again));
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(classes = {Explorer.class, ClusterCodec.class})
   @Tag("exhaustive")
-  void aChangeToTheExplorerRestartsACheckpoint() throws Exception {
-    var engine = copyOfTheEngine();
+  void aChangeToTheExplorerOrACodecRestartsACheckpoint(Class<?> changed) throws Exception {
+    var classes = copyOf(ClassOrigin.of(changed));
     MainTest.tern("explore", "cancel", "--checkpoint", file());
-    assertFalse(resumeWith(engine).contains("another version"));
-    var explorer = engine.resolve(Explorer.class.getName().replace('.', '/') + ".class");
-    var code = Files.readString(explorer, ISO_8859_1);
-    Files.writeString(explorer, code.replace("Explorer.java", "Explorer.JAVA"), ISO_8859_1);
-    assertTrue(resumeWith(engine).contains("written by another version of Tern"));
+    assertFalse(resumeWith(classes).contains("another version"));
+    var classFile = classes.resolve(changed.getName().replace('.', '/') + ".class");
+    var code = Files.readString(classFile, ISO_8859_1);
+    var name = changed.getSimpleName();
+    Files.writeString(classFile, code.replace(name + ".java", name + ".JAVA"), ISO_8859_1);
+    assertTrue(resumeWith(classes).contains("written by another version of Tern"));
   }
 
-  private Path copyOfTheEngine() throws Exception {
-    var source = Explorer.class.getProtectionDomain().getCodeSource().getLocation();
-    var place = Path.of(source.toURI());
-    var copy = directory.resolve("engine");
+  private Path copyOf(Path place) throws IOException {
+    var copy = directory.resolve("classes");
     try (var jar = Files.isDirectory(place) ? null : FileSystems.newFileSystem(place)) {
       var root = jar == null ? place : jar.getPath("/");
       try (var files = Files.walk(root)) {
@@ -169,9 +171,9 @@ class ExploreCheckpointTest {
     return copy;
   }
 
-  /// Resumes the checkpoint in a JVM that has these classes of the engine, and returns its output.
-  private String resumeWith(Path engine) throws IOException {
-    var classPath = engine + File.pathSeparator + System.getProperty("java.class.path");
+  /// Resumes the checkpoint in a JVM that prefers these classes to Tern's, and returns its output.
+  private String resumeWith(Path classes) throws IOException {
+    var classPath = classes + File.pathSeparator + System.getProperty("java.class.path");
     var home = "-Dtern.home=" + Path.of("../..").toAbsolutePath();
     var main = Main.class.getName();
     var process =

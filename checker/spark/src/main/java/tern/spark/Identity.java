@@ -2,7 +2,6 @@ package tern.spark;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.file.FileSystems;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import tern.binding.Binding;
 import tern.binding.user.ClassBinding;
 import tern.checker.explore.Code;
 import tern.harness.Check;
+import tern.support.ClassOrigin;
 import tern.support.Sha256;
 import tern.support.UserError;
 
@@ -57,7 +57,7 @@ final class Identity {
     var digest = Sha256.create();
     try {
       var entries = new LinkedHashSet<Path>();
-      entries.add(location(type));
+      entries.add(ClassOrigin.of(type));
       if (!Check.class.getClassLoader().equals(type.getClassLoader())) {
         classPath.stream().filter(Files::exists).forEach(entries::add);
       }
@@ -66,14 +66,10 @@ final class Identity {
           addClasses(jar == null ? entry : jar.getPath("/"), digest);
         }
       }
-    } catch (IOException | UncheckedIOException | URISyntaxException e) {
+    } catch (IOException | UncheckedIOException e) {
       throw new UserError("cannot read the classes of %s: %s".formatted(type.getName(), e), e);
     }
     return HexFormat.of().formatHex(digest.digest(), 0, 16);
-  }
-
-  private static Path location(Class<?> type) throws URISyntaxException {
-    return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
   }
 
   private static void addClasses(Path root, MessageDigest digest) throws IOException {

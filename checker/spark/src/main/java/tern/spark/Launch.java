@@ -1,13 +1,13 @@
 package tern.spark;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import tern.cli.Main;
 import tern.cli.command.ExitCodes;
+import tern.support.ClassOrigin;
 import tern.support.Cleanup;
 
 /// The main class of the jar. It is compiled for Java 17, so that it can refuse an old Java.
@@ -42,9 +42,8 @@ public final class Launch {
 
   /// Copies the directory `spec` from this jar to a temporary directory, which it returns.
   private static Path unpackSpec() throws IOException {
-    var jar = Launch.class.getProtectionDomain().getCodeSource().getLocation();
     var home = Cleanup.temporaryDirectory();
-    try (var zip = FileSystems.newFileSystem(Path.of(URI.create(jar.toString())));
+    try (var zip = FileSystems.newFileSystem(ClassOrigin.of(Launch.class));
         var files = Files.walk(zip.getPath("spec"))) {
       for (var file : files.toList()) {
         Files.copy(file, home.resolve(file.toString()));

@@ -2,7 +2,6 @@ package tern.checker.explore;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import tern.ceph.codec.ClusterCodec;
 import tern.checker.value.Value;
 import tern.engine.explore.Explorer;
 import tern.kernel.Kernel;
+import tern.support.ClassOrigin;
 import tern.support.Sha256;
 
 /// Identifies the version of the code that determines which states are reachable, and how they are
@@ -35,8 +35,6 @@ public final class Code {
       return HexFormat.of().formatHex(digest.digest(), 0, 16);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException(e);
     }
   }
 
@@ -44,9 +42,8 @@ public final class Code {
   ///
   /// @param member a class that is in the same directory tree or jar as the package
   /// @param name the package's path, such as `tern/kernel`
-  private static void add(Class<?> member, String name, MessageDigest digest)
-      throws IOException, URISyntaxException {
-    var place = Path.of(member.getProtectionDomain().getCodeSource().getLocation().toURI());
+  private static void add(Class<?> member, String name, MessageDigest digest) throws IOException {
+    var place = ClassOrigin.of(member);
     if (Files.isDirectory(place)) {
       addTree(place.resolve(name), digest);
     } else {

@@ -62,12 +62,6 @@ public final class BuiltPage {
     }
   }
 
-  /// Whether using the page may start a build, which can take minutes.
-  public static boolean mayNeedBuild() {
-    return System.getProperty("tern.launcher") != null
-        && !Files.isRegularFile(Installation.home().resolve("page").resolve(FILE));
-  }
-
   private static void build(String launcher) {
     var builder = new ProcessBuilder("bash", launcher, "--build-page").redirectErrorStream(true);
     builder.environment().put(Cleanup.CHILD, "1");

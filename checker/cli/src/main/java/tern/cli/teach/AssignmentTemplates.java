@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -16,6 +15,7 @@ import tern.cli.command.Release;
 import tern.cli.html.BuiltPage;
 import tern.engine.page.TraceFiles;
 import tern.harness.Stage;
+import tern.support.ClassOrigin;
 import tern.support.TextFiles;
 
 /// Makes the files of a student's project from the template of an assignment.
@@ -68,8 +68,7 @@ public final class AssignmentTemplates {
 
   /// Returns the jar of the running engine. A clone runs from classes, which are packed first.
   private static byte[] engineJar() throws IOException {
-    var source = Stage.class.getProtectionDomain().getCodeSource().getLocation();
-    var engine = Path.of(URI.create(source.toString()));
+    var engine = ClassOrigin.of(Stage.class);
     return Files.isDirectory(engine) ? zip("", filesIn(engine)) : Files.readAllBytes(engine);
   }
 

@@ -4,13 +4,13 @@ import static java.util.stream.Collectors.joining;
 
 import io.vavr.collection.Vector;
 import java.io.File;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import tern.kernel.Mds;
 import tern.runtime.daemon.Daemon;
+import tern.support.ClassOrigin;
 import tern.support.JavaLauncher;
 
 /// The JVM settings for the processes of a run.
@@ -22,7 +22,10 @@ public record Jvm(List<Path> classPath, List<String> options) {
   public static Jvm of(boolean small) {
     var jvm =
         new Jvm(
-            Stream.of(Daemon.class, Mds.class, Vector.class).map(Jvm::origin).distinct().toList(),
+            Stream.of(Daemon.class, Mds.class, Vector.class)
+                .map(ClassOrigin::of)
+                .distinct()
+                .toList(),
             List.of("-XX:+UseSerialGC", "-Xmx2g", "-XX:-UsePerfData"));
     return small
         ? jvm.with("-Xmn32m", "-Xms64m", "-XX:TieredStopAtLevel=1")
@@ -32,10 +35,6 @@ public record Jvm(List<Path> classPath, List<String> options) {
             "-Xms320m",
             "-XX:+AlwaysPreTouch",
             "-XX:+UseTransparentHugePages");
-  }
-
-  private static Path origin(Class<?> type) {
-    return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
   }
 
   Jvm with(String... more) {

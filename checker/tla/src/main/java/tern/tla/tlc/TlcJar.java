@@ -16,6 +16,7 @@ import java.util.zip.CRC32;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import org.apache.commons.io.input.BOMInputStream;
+import tern.support.ClassOrigin;
 import tern.support.TextFiles;
 import tern.support.UserError;
 
@@ -105,11 +106,7 @@ public record TlcJar(Path path) {
   /// Returns the class path of the process that runs this TLC, without a spec's own jars. That
   /// process reads modules with [TextFiles], and so needs Commons IO.
   public List<Path> childClassPath() {
-    return List.of(path, origin(TlcJar.class), origin(BOMInputStream.class));
-  }
-
-  private static Path origin(Class<?> type) {
-    return path(type.getProtectionDomain().getCodeSource().getLocation());
+    return List.of(path, ClassOrigin.of(TlcJar.class), ClassOrigin.of(BOMInputStream.class));
   }
 
   private static Path path(URL file) {
