@@ -8,7 +8,7 @@
   <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Tern</name>
-  <description>The subtree-migration protocol of the Ceph metadata server: spec, kernel and checker</description>
+  <description>A model checker and test harness for Java programmers who verify, fuzz or teach distributed protocols</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
