@@ -101,6 +101,13 @@ final class TlcRepairsTest {
         Spec == x = {"a"} /\\ [][x' = {}]_x
         Claim == [x -> {"read"}] # [x -> {"write"}]
         """),
+    STRINGS_WITH_THE_SAME_LOW_BYTES(
+        Verdict.InvariantViolated.class,
+        INVARIANT,
+        """
+        Spec == x = "é" /\\ [][x' = "ǩ"]_x
+        Claim == x = "é"
+        """),
     PRIMED_LAMBDA(
         Verdict.InvariantViolated.class,
         INVARIANT,

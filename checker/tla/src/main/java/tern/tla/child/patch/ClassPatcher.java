@@ -58,7 +58,7 @@ final class ClassPatcher implements ClassTransform {
   public void accept(ClassBuilder type, ClassElement member) {
     var own = new ArrayList<Patch>();
     for (var patch : patches) {
-      if (member instanceof MethodModel it && it.methodName().equalsString(patch.method())) {
+      if (member instanceof MethodModel it && patch.appliesTo(it)) {
         own.add(patch);
       }
     }
@@ -133,7 +133,12 @@ final class ClassPatcher implements ClassTransform {
       var signature = operands;
       for (int index : patch.passed()) {
         var type = parameters.parameterType(index);
-        code.loadLocal(TypeKind.from(type), index);
+        var before = parameters.parameterList().subList(0, index);
+        int slot = 0;
+        for (var earlier : before) {
+          slot += TypeKind.from(earlier).slotSize();
+        }
+        code.loadLocal(TypeKind.from(type), slot);
         signature = signature.insertParameterTypes(signature.parameterCount(), type);
       }
       String[] repair = patch.repair().split("\\.", 2);

@@ -1,15 +1,17 @@
 package tern.tla.child.patch;
 
+import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.util.List;
 
 /// A change that makes a method of TLC call a repair, which is a public static method.
 ///
-/// @param target the changed method with all its overloads, as in `tlc2/module/Bags.BagIn`
+/// @param target the changed method with all its overloads, as in `tlc2/module/Bags.BagIn`, or
+///   one overload, as in `tlc2/util/FP64.Extend(JC)`
 /// @param subject the call, operator or class that `place` refers to
 /// @param repair a method of a class in this package, as in `SetRepairs.isFinite`
 /// @param passed the parameters of `target` that `repair` receives after its operands. They count
-///   from 0, which is `this` unless `target` is static. None may follow a `long` or a `double`
+///   from 0, which is `this` unless `target` is static
 record Patch(String target, Place place, String subject, String repair, List<Integer> passed) {
   enum Place {
     RESULT,
@@ -44,7 +46,10 @@ record Patch(String target, Place place, String subject, String repair, List<Int
     return target.substring(0, target.indexOf('.'));
   }
 
-  String method() {
-    return target.substring(target.indexOf('.') + 1);
+  boolean appliesTo(MethodModel method) {
+    var wanted = target.substring(target.indexOf('.') + 1);
+    var name = method.methodName().stringValue();
+    return wanted.equals(name)
+        || (wanted.endsWith(")") && name.concat(method.methodType().stringValue()).startsWith(wanted));
   }
 }

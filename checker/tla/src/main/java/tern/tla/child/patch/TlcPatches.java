@@ -33,6 +33,7 @@ public final class TlcPatches {
           VALUE + "Applicable",
           MODULE + "BuiltInModuleHelper",
           "tlc2/tool/impl/SymbolNodeValueLookupProvider",
+          "tlc2/util/IStateWriter",
           "tla2sany/semantic/ASTConstants",
           LIVENESS + "ILiveCheck");
 
@@ -40,6 +41,7 @@ public final class TlcPatches {
   private static final List<Patch> PATCHES =
       List.of(
           result("tla2sany/semantic/OpDefNode.getWeight", "EvaluationRepairs.weight", 0),
+          result("tlc2/util/FP64.Extend(JLjava/lang/String;)", "StringRepairs.fingerprint", 1),
           result(VALUE + "ModelValue.make", "WorkerRepairs.storable"),
           result(VALUE + "FcnRcdValue.deepCopy", "FunctionRepairs.withOwnDomain"),
           result(VALUE + "SetOfTuplesValue.isFinite", "SetRepairs.isFinite", 0),
