@@ -6,8 +6,8 @@ import java.util.List;
 
 /// A change that makes a method of TLC call a repair, which is a public static method.
 ///
-/// @param target the changed method with all its overloads, as in `tlc2/module/Bags.BagIn`, or
-///   one overload, as in `tlc2/util/FP64.Extend(JC)`
+/// @param target the changed method with all its overloads, as in `tlc2/module/Bags.BagIn`, or one
+///   overload, as in `tlc2/util/FP64.Extend(JC)`
 /// @param subject the call, operator or class that `place` refers to
 /// @param repair a method of a class in this package, as in `SetRepairs.isFinite`
 /// @param passed the parameters of `target` that `repair` receives after its operands. They count
@@ -50,6 +50,7 @@ record Patch(String target, Place place, String subject, String repair, List<Int
     var wanted = target.substring(target.indexOf('.') + 1);
     var name = method.methodName().stringValue();
     return wanted.equals(name)
-        || (wanted.endsWith(")") && name.concat(method.methodType().stringValue()).startsWith(wanted));
+        || (wanted.endsWith(")")
+            && name.concat(method.methodType().stringValue()).startsWith(wanted));
   }
 }
