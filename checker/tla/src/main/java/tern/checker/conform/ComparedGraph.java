@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.JavaGraph.Edge;
 import tern.checker.value.Value;
+import tern.engine.actors.DeadEnds;
 import tern.engine.explore.Limits;
 import tern.engine.system.ExplorationException;
 import tern.tla.config.ConfigFile;
@@ -189,7 +190,9 @@ final class ComparedGraph<S, E> {
   /// Returns the protocol's own properties that a state violates, from which it has these steps.
   private List<String> ownViolatedIn(int number, List<Edge<E>> steps) {
     var violated = new ArrayList<>(own.violatedIn(state(number)));
-    if (steps.isEmpty() && side.failure(number).isEmpty()) {
+    boolean isDeadEnd =
+        steps.stream().allMatch(it -> DeadEnds.isIdle(it.event(), () -> it.target() == number));
+    if (isDeadEnd && side.failure(number).isEmpty()) {
       violated.addAll(own.violatedByEndIn(state(number)));
     }
     return violated;

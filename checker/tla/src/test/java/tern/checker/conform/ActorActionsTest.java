@@ -1,6 +1,8 @@
 package tern.checker.conform;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,6 +85,25 @@ class ActorActionsTest {
             default -> Plain.Stop;
           });
     }
+  }
+
+  /// A line for which only a crash is a proper end.
+  private record Endless() implements ActorSystem<Integer> {
+    @Override
+    public void define(Actors<Integer> system) {
+      new Line().define(system);
+      system.noDeadlock(world -> world.left("crashes") == 0);
+    }
+  }
+
+  @Test
+  void aFaultDoesNotPreventADeadlockInAReplay(@TempDir Path directory) throws IOException {
+    var comparison =
+        SameGraph.of(new Endless(), Files.writeString(directory.resolve("Line.tla"), SPEC));
+    var failure = assertThrows(AssertionError.class, () -> comparison.replay(100, 1));
+    assertTrue(
+        failure.toString().contains("NoDeadlock does not hold in the class"), failure::toString);
+    assertEquals(14, comparison.skip("NoDeadlock").replay(100, 1).states());
   }
 
   @Test
