@@ -75,7 +75,7 @@ final class ReplayWalks<S, E> {
   }
 
   /// Begins a walk, and takes it to a new state. After the nth walk that has found none, n walks
-  /// begin in the oldest waiting states instead. So a small model is soon compared completely.
+  /// begin in the oldest waiting states instead. So they soon reach all states of a small model.
   private Walk nextWalk(List<Integer> starts, boolean isLong) {
     if (walksFromWaiting == 0) {
       var walk = new Walk(starts.get(random.nextInt(starts.size())), isLong);

@@ -162,9 +162,10 @@ public final class SameGraph<S, E> {
 
   /// Replays random behaviours of the spec on the protocol, until `states` different states have
   /// been compared. In each, both sides must have the same steps, and each property that both
-  /// define must have the same value. The model may be of any size, and one with fewer states is
-  /// compared completely. Some walks grow with the number of states. TLC keeps running for the next
-  /// replay, if that has the same files and differs only in integer and boolean constants.
+  /// define must have the same value. The model may be of any size, and in one with fewer states
+  /// each is compared. Equal states that differ, as in the order of a collection, are only sampled,
+  /// even in a small model. Some walks grow with the number of states. TLC keeps running for the
+  /// next replay, if that has the same files and differs only in integer and boolean constants.
   ///
   /// @throws AssertionError with a shrunk trace, if the sides differ, the protocol throws, or a
   ///   safety property of the protocol or of the `.cfg` file is violated. Also if the result is not

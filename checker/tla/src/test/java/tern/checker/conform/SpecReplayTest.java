@@ -159,7 +159,7 @@ final class SpecReplayTest {
   }
 
   @Test
-  void aSmallModelIsComparedCompletelyAndALargeOneInPart() {
+  void eachStateOfASmallModelIsComparedAndSomeOfALargeOne() {
     for (int max = 0; max < 6; max++) {
       var result = withoutFew(new Gate(max)).replay(1_000, max);
       assertEquals(Check.of(new Gate(max)).run().states(), result.states());
