@@ -138,6 +138,23 @@ public class Failing {
     }
   }
 
+  static class NoStep {
+    @Provide
+    Arbitrary<Behaviour> behaviours() {
+      return Behaviours.of(Spec.of("Stuck", List.of(state(0)), state -> List.of()), 100);
+    }
+
+    @Property(tries = 2)
+    void followsItsSpec(@ForAll("behaviours") Behaviour behaviour) {
+      behaviour.replayOn(
+          new Object() {
+            public Driver.Seen observe() {
+              return new Driver.Seen(0);
+            }
+          });
+    }
+  }
+
   static class SlowDriver {
     @Provide
     Arbitrary<Behaviour> behaviours() {

@@ -47,7 +47,11 @@ class EndOfPropertyTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"UnreadViolation, which the property never read", "HiddenField, has changed a field"})
+  @CsvSource({
+    "UnreadViolation, which the property never read",
+    "HiddenField, has changed a field",
+    "NoStep, No step of Stuck was taken"
+  })
   void aPropertyFailsAlthoughEveryTryHasPassed(String property, String reason) throws IOException {
     var output = outputOf(property);
     assertTrue(output.contains(reason), output);

@@ -181,12 +181,6 @@ public final class Spec {
       } catch (Divergence failure) {
         throw Shortening.minimise(failure, drivers).withNote("Random seed: " + seed);
       }
-      if (series.steps() == 0) {
-        series.countFailure();
-        throw new AssertionError(
-            "No step of %s was taken: check that its constants and constraints enable an action, and that observe() tells its initial states apart"
-                .formatted(graph.name()));
-      }
       series.requireComparison();
       var coverage = series.coverage();
       coverage.print(" Random seed: " + seed);

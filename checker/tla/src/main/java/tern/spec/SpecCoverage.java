@@ -109,11 +109,7 @@ public final class SpecCoverage {
   }
 
   private Stream<String> warnings() {
-    return steps == 0
-        ? Stream.concat(
-            Stream.of("no behaviour had a step, so only initial states were compared."),
-            gaps.doubts().stream())
-        : Stream.concat(gaps.omissions().stream(), gaps.doubts().stream()).distinct();
+    return Stream.concat(gaps.omissions().stream(), gaps.doubts().stream()).distinct();
   }
 
   /// Returns a line that sums up the coverage, followed by a line for each warning.

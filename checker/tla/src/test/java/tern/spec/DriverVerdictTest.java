@@ -163,6 +163,13 @@ final class DriverVerdictTest {
 
   @Test
   @Tag("exhaustive")
+  void aSpecWithARandomInitialStateIsRefused() throws IOException {
+    var spec = spec("T == INSTANCE TLC\n" + TALLY.replace("n = 0", "n = T!RandomElement({0})"), "");
+    assertFails("only some results of RandomElement", () -> spec.cover(Tally::new, 1));
+  }
+
+  @Test
+  @Tag("exhaustive")
   void aSpecWithASafetyPropertyThatATestCannotDecideIsRefused() throws IOException {
     var stays = spec(TALLY + "Stays == [](n = 1 => [](n = 1))\n", "PROPERTY Stays");
     assertFails("Stays has a safety condition", () -> stays.cover(Tally::new, 1));
