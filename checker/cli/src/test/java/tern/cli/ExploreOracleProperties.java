@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import net.jqwik.api.Data;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.FromData;
@@ -62,7 +63,8 @@ class ExploreOracleProperties {
         Machine.some(List.of("INVARIANT Inv", "PROPERTY First", "PROPERTY Second"), random);
     var bound =
         Machine.pick(List.of("", "", "", "CONSTRAINT Within", "ACTION_CONSTRAINT Allowed"), random);
-    try (var files = new MachineSpec(machine, random, definitions(machine, random))) {
+    var definitions = definitions(machine, random);
+    try (var files = new MachineSpec(machine, random, definitions + probes(definitions))) {
       files.configure(
           String.join("\n", "SPECIFICATION Spec", String.join("\n", entries), bound, deadlock, ""));
       int status = tlc(files.module());
@@ -72,8 +74,14 @@ class ExploreOracleProperties {
       var context = "TLC: %s\n%s\n%s".formatted(verdict, tern, files);
       assertTrue(verdict == 0 || verdict == DEADLOCK || VIOLATED.contains(verdict), context);
       if (verdict == 0 && tern.out().matches("(?s).*(may hold merely|cannot fail).*")) {
-        files.configure("SPECIFICATION Spec PROPERTY Impossible " + bound);
-        assertEquals(tlc(files.module(), "-deadlock") == 0 ? 2 : 0, tern.status(), context);
+        boolean isCutOff = holds(files, "Spec PROPERTY Impossible " + bound);
+        for (var entry : entries) {
+          if (!isCutOff && probes(definitions).contains(entry.replace("PROPERTY ", ""))) {
+            var probe = entry + "Nowhere " + bound;
+            isCutOff = holds(files, "Spec " + probe) && !holds(files, "Unfair " + probe);
+          }
+        }
+        assertEquals(isCutOff ? 2 : 0, tern.status(), context);
       } else {
         assertEquals(verdict == 0 ? 0 : 1, tern.status(), context);
       }
@@ -89,6 +97,21 @@ class ExploreOracleProperties {
     }
   }
 
+  private static boolean holds(MachineSpec files, String config)
+      throws IOException, InterruptedException {
+    files.configure("SPECIFICATION " + config);
+    return tlc(files.module(), "-deadlock") == 0;
+  }
+
+  /// Returns a copy with an impossible goal of each definition that has a `~>`.
+  private static String probes(String definitions) {
+    return definitions
+        .lines()
+        .filter(it -> it.contains("~>"))
+        .map(it -> it.replaceFirst(" ==(.*~>).*", "Nowhere ==$1 (at \\\\in {})\n"))
+        .collect(Collectors.joining());
+  }
+
   private static String definitions(Machine machine, RandomGenerator random) {
     var fairness =
         Machine.pick(
@@ -96,6 +119,7 @@ class ExploreOracleProperties {
             random);
     return """
     Spec == Init /\\ [][Next]_vars%s
+    Unfair == Init /\\ [][Next]_vars
     Inv == at \\in %s
     Within == at \\in {0} \\cup %s
     Allowed == at' \\in %s

@@ -134,6 +134,33 @@ final class SpecVerdictTest {
   }
 
   @Test
+  void aLeadsToPropertyNeedsAFairBehaviourWithItsPremiseWithinTheConstraint() throws IOException {
+    Files.writeString(
+        directory.resolve("Inner.tla"),
+        "---- MODULE Inner ----\nVARIABLE job\nEnds(from) == job = from ~> job = \"done\"\n====");
+    write(
+        """
+        VARIABLES at, n
+        Start == at = "idle" /\\ at' \\in {"busy", "easy"} /\\ n' = n
+        Retry == at = "busy" /\\ at' = at /\\ n' = n + 1
+        Finish == at = "easy" /\\ at' = "done" /\\ n' = n
+        vars == <<at, n>>
+        Spec == at = "idle" /\\ n = 0 /\\ [][Start \\/ Retry \\/ Finish]_vars /\\ WF_vars(Retry \\/ Finish)
+        Few == n < 3
+        I == INSTANCE Inner WITH job <- at
+        Busy == at = "busy" ~> at = "done"
+        Both == \\A from \\in {"easy", "busy"} : I!Ends(from)
+        Easy == I!Ends("easy")
+        Unasked == FALSE ~> at = "done"
+        """,
+        "Spec CONSTRAINT Few PROPERTY Busy Both Easy Unasked CHECK_DEADLOCK FALSE");
+    var output = tern(2, "explore SPEC");
+    assertTrue(output.contains("Unasked hold within the bound; not decided: Busy, Both"), output);
+    assertTrue(
+        output.contains("Busy cannot fail: every fair behaviour that it applies to"), output);
+  }
+
+  @Test
   void theSpecificationMayComeFromAnInstance() throws IOException {
     Files.writeString(
         directory.resolve("Inner.tla"),

@@ -34,8 +34,9 @@ public final class TlcInput implements AutoCloseable {
       withValues = modules.write(directory(), apart.module());
     }
     var root = Objects.requireNonNullElse(withValues, apart.module());
-    if (config.names(ConfigFile.PROPERTIES).contains(ConstrainedLiveness.IMPOSSIBLE)) {
-      root = ConstrainedLiveness.writeModule(directory(), root);
+    var properties = config.names(ConfigFile.PROPERTIES);
+    if (properties.size() == 1 && ConstrainedLiveness.isProbe(properties.getFirst())) {
+      root = ConstrainedLiveness.writeModule(directory(), root, properties.getFirst());
     }
     var places = new ArrayList<>(library.places());
     if (!root.equals(apart.module())) {

@@ -8,19 +8,31 @@ import tern.checker.value.ByteWriter;
 /// @param hasSafety whether one is a state predicate, `[]P` or `[][A]_v`
 /// @param hasOtherSafety whether one is a safety property that no single state or step decides
 /// @param hasLiveness whether one has `<>`, `~>`, `WF` or `SF`, once negations are pushed inwards
-/// @param premises the number of conjuncts `P ~> Q`
+/// @param premises the number of conjuncts `P ~> Q`, as they are written
+/// @param members the number of these conjuncts, once quantifiers and operators are expanded
 public record PropertyShape(
-    String name, boolean hasSafety, boolean hasOtherSafety, boolean hasLiveness, int premises) {
+    String name,
+    boolean hasSafety,
+    boolean hasOtherSafety,
+    boolean hasLiveness,
+    int premises,
+    int members) {
   public void write(ByteWriter out) {
     out.writeString(name);
     out.writeBoolean(hasSafety);
     out.writeBoolean(hasOtherSafety);
     out.writeBoolean(hasLiveness);
     out.writeCount(premises);
+    out.writeCount(members);
   }
 
   public static PropertyShape read(ByteReader in) {
     return new PropertyShape(
-        in.readString(), in.readBoolean(), in.readBoolean(), in.readBoolean(), in.readCount());
+        in.readString(),
+        in.readBoolean(),
+        in.readBoolean(),
+        in.readBoolean(),
+        in.readCount(),
+        in.readCount());
   }
 }

@@ -17,6 +17,7 @@ import tern.tla.child.tree.Formulas;
 import tern.tla.child.tree.TlcErrors;
 import tern.tla.wire.Fault;
 import tern.tla.wire.PropertyShape;
+import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.OpDefNode;
 import tlc2.tool.EvalControl;
 import tlc2.tool.ITool;
@@ -33,13 +34,14 @@ public final class TemporalProperties {
 
   public TemporalProperties(LoadedSpec spec, List<String> names) {
     for (var name : names) {
-      var written = spec.operator(name);
-      var used =
-          Formulas.lookup(spec.tool(), written, Context.Empty) instanceof OpDefNode it
-              ? it
-              : written;
-      byName.put(name, Conjuncts.of(spec.tool(), used.getBody(), Context.Empty));
+      byName.put(name, conjuncts(spec.tool(), spec.operator(name)));
     }
+  }
+
+  /// Returns the conjuncts of a property, or of the operator that replaces it in the configuration.
+  private static List<Conjunct> conjuncts(ITool tool, OpDefNode written) {
+    var used = Formulas.lookup(tool, written, Context.Empty) instanceof OpDefNode it ? it : written;
+    return Conjuncts.of(tool, used.getBody(), Context.Empty);
   }
 
   /// Writes a [PropertyShape] for each property.
@@ -49,7 +51,13 @@ public final class TemporalProperties {
       boolean hasOtherSafety =
           conjuncts.stream().anyMatch(it -> !isEvaluated(it) && !it.form().isLiveness());
       boolean hasLiveness = conjuncts.stream().anyMatch(it -> it.form().isLiveness());
-      new PropertyShape(name, hasSafety, hasOtherSafety, hasLiveness, premises(conjuncts).size())
+      new PropertyShape(
+              name,
+              hasSafety,
+              hasOtherSafety,
+              hasLiveness,
+              premises(conjuncts).size(),
+              members(conjuncts).size())
           .write(out);
     });
   }
@@ -87,9 +95,19 @@ public final class TemporalProperties {
     }
   }
 
+  /// Returns the premise of one of a property's [members][PropertyShape#members], as the argument
+  /// of an operator.
+  public static Object premise(ITool tool, OpDefNode property, int index) {
+    var member = members(conjuncts(tool, property)).get(index);
+    return tool.getVal((ExprNode) member.test(), member.bound(), /* cachable= */ false);
+  }
+
+  private static List<Conjunct> members(List<Conjunct> conjuncts) {
+    return conjuncts.stream().filter(it -> it.form() == Form.LEADS_TO).toList();
+  }
+
   private static Collection<List<Conjunct>> premises(List<Conjunct> conjuncts) {
-    return conjuncts.stream()
-        .filter(it -> it.form() == Form.LEADS_TO)
+    return members(conjuncts).stream()
         .collect(
             Collectors.groupingBy(
                 it -> it.test().getUid(), LinkedHashMap::new, Collectors.toList()))

@@ -15,7 +15,7 @@ import java.util.List;
 
 /// Restores the meaning of TLA+ where the bundled TLC computes a wrong result, by inserting calls
 /// of repairs into its classes. A number in a repair's comment is that of an issue of
-/// tlaplus/tlaplus.
+/// tlaplus/tlaplus. Two further patches repair nothing, but insert [ProbeFormulas].
 ///
 /// Classes are named by strings here, since a changed one must be defined before anything loads it.
 public final class TlcPatches {
@@ -69,6 +69,11 @@ public final class TlcPatches {
           result(LIVENESS + "TBPar.isLocallyConsistent", "LivenessRepairs.lacksFalse", 0),
           call(LIVENESS + "TableauNodePtrTable.getLoc", "grow(", "LivenessRepairs.keepSize"),
           call(LIVENESS + "Liveness.processLiveness", "simplify(", "LivenessRepairs.positive"),
+          call(LIVENESS + "Liveness.parseLiveness", "getTemporals(", "ProbeFormulas.fairness"),
+          call(
+              LIVENESS + "Liveness.parseLiveness",
+              "getImpliedTemporals(",
+              "ProbeFormulas.properties"),
           call(LIVENESS + "Liveness.astToLiveAppl", "hasRcd(", "LivenessRepairs.isApplied"),
           call(
               "tlc2/tool/impl/SpecProcessor.processConstantDefns",
