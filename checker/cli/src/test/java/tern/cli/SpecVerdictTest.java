@@ -121,6 +121,7 @@ final class SpecVerdictTest {
           Dice INVARIANT TypeOK Zero                | explore SPEC --json            | 1 | "TypeOK","kind":"ALWAYS","holds":false,"decided":false
           Spec INVARIANT TypeOK PROPERTY Stays      | fuzz SPEC                      | 2 | --skip Stays
           Spec PROPERTY Stays                       | validate LOG --spec SPEC       | 2 | Stays has a safety condition
+          Spec POSTCONDITION Never                  | validate LOG --spec SPEC       | 2 | POSTCONDITION Never
           Spec PROPERTY Guarded                     | validate LOG --spec SPEC       | 1 | line 2, violates Guarded
           Spec PROPERTY Reaches5 NotAlways CONSTRAINT NotTwo | explore SPEC          | 2 | not decided: Reaches5, NotAlways
           Rests PROPERTY Moves CONSTRAINT NotTwo    | explore SPEC --skip NoDeadlock | 0 | Moves holds

@@ -170,6 +170,13 @@ final class DriverVerdictTest {
 
   @Test
   @Tag("exhaustive")
+  void aSpecWithAConditionOnTlcsOwnSearchIsRefused() throws IOException {
+    var spec = spec(TALLY + "Nine == n = 9\n", "_POSSIBLE Nine");
+    assertFails("Tern cannot check the _POSSIBLE Nine", () -> spec.cover(Tally::new, 1));
+  }
+
+  @Test
+  @Tag("exhaustive")
   void aSpecWithASafetyPropertyThatATestCannotDecideIsRefused() throws IOException {
     var stays = spec(TALLY + "Stays == [](n = 1 => [](n = 1))\n", "PROPERTY Stays");
     assertFails("Stays has a safety condition", () -> stays.cover(Tally::new, 1));

@@ -37,7 +37,6 @@ final class SpecFuzzTarget extends UserFuzzTarget {
     var evaluator = spec.machine().spec();
     var warnings = new ArrayList<>(evaluator.remarks().warningsOfSample());
     if (seeksViolations) {
-      warnings.addAll(evaluator.config().postconditions());
       warnings.addAll(spec.leftOutParts().safetyDoubts());
     }
     return warnings;

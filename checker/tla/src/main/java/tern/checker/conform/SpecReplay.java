@@ -72,11 +72,7 @@ record SpecReplay<S, E>(SpecComparison<S, E> comparison, TlcJar jar) {
         spec.shapes().stream()
             .filter(PropertyShape::hasLiveness)
             .map(it -> Warning.note("a replay cannot check the liveness of " + it.name()));
-    var doubts =
-        Stream.concat(
-            spec.config().postconditions().stream(),
-            new LeftOutParts(spec).safetyDoubts().stream());
-    return Stream.concat(doubts, liveness).toList();
+    return Stream.concat(new LeftOutParts(spec).safetyDoubts().stream(), liveness).toList();
   }
 
   /// Throws for a doubt that is not skipped, and otherwise prints the warnings.

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.engine.text.Warning;
 import tern.engine.usercode.OptionalWork;
@@ -27,14 +28,16 @@ public record LeftOutParts(SpecEvaluator spec) {
     return parts;
   }
 
-  /// Returns a doubt for each safety property that a check of single states and steps misses.
+  /// Returns a doubt for each safety property, `POSTCONDITION` and `_POSSIBLE` that a check of
+  /// single states and steps misses.
   public List<Warning> safetyDoubts() {
     var reason =
         " has a safety condition that no single state or step decides; write it as []P or [][A]_v, or check it with tern explore";
-    return spec.shapes().stream()
-        .filter(PropertyShape::hasOtherSafety)
-        .map(it -> Warning.doubtAbout(List.of(it.name()), it.name() + reason))
-        .toList();
+    var properties =
+        spec.shapes().stream()
+            .filter(PropertyShape::hasOtherSafety)
+            .map(it -> Warning.doubtAbout(List.of(it.name()), it.name() + reason));
+    return Stream.concat(spec.config().postconditions().stream(), properties).toList();
   }
 
   /// Returns the parts that even a complete search misses.
