@@ -3,7 +3,10 @@ package tern.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -66,5 +69,20 @@ final class CephLogCheckTest {
     var told = MainTest.tern("explore", "tiny", "--set", "Shape=[ranks |-> ");
     assertEquals(2, told.status());
     assertEquals(1, told.err().lines().count(), told.err());
+  }
+
+  @Test
+  @Tag("exhaustive")
+  void aLogThatCannotBeReadToItsEndIsNotDecided() throws IOException {
+    for (var name : List.of("mds.a.log.xz", "mds.b.log.xz", "mds.c.log.xz")) {
+      var bytes = Files.readAllBytes(RECORDED.resolve("nautilus-stop").resolve(name));
+      int lost = name.startsWith("mds.b") ? 4 : 0;
+      Files.write(directory.resolve(name), Arrays.copyOf(bytes, bytes.length - lost));
+    }
+    var checked = MainTest.tern(2, "ceph log TMP --check", directory);
+    assertTrue(checked.out().startsWith("not decided: "), checked.out());
+    assertTrue(checked.err().contains("mds.b.log.xz is cut off or damaged"), checked.err());
+    var listed = MainTest.tern(2, "ceph log TMP", directory);
+    assertTrue(listed.out().contains(" moved"), listed.out());
   }
 }

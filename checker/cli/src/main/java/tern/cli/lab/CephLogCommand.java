@@ -12,6 +12,8 @@ import tern.cli.command.Subcommand;
 import tern.cli.command.Topic;
 import tern.cli.command.Topic.Heading;
 import tern.engine.text.Plain;
+import tern.engine.text.Warning;
+import tern.engine.verdict.Judgement;
 import tern.harness.Verdict;
 import tern.lab.crash.Symptoms;
 import tern.lab.log.LogReport;
@@ -28,7 +30,7 @@ import tern.support.UserError;
       "Lists the migrations in MDS logs, and their waits.",
       "Reads any excerpt, of one rank or several. Phases need debug_mds 7, and waits debug_mds 10.",
       "Exit code: 0 no migration is known to be stuck, or with --check, the run is exact; 1"
-          + " otherwise; 2 bad input.",
+          + " otherwise; 2 bad input, or not decided because a file is cut off.",
     },
     footer = {
       "  tern ceph log /var/log/ceph",
@@ -76,7 +78,8 @@ final class CephLogCommand extends Subcommand {
         var result = check(logs);
         progress.clear();
         logs.notes().forEach(line -> note(Plain.of(line)));
-        return Verdict.of(report(result));
+        report(result);
+        return conclude(result.differs(), logs);
       }
       var report =
           new LogReport(
@@ -86,14 +89,24 @@ final class CephLogCommand extends Subcommand {
                 progress.clear();
                 out().println(line);
               });
-      return Verdict.of(
-          report.write(
+      boolean isStuck =
+          !report.write(
               logs,
               line -> {
                 progress.clear();
                 note(Plain.of(line));
-              }));
+              });
+      progress.clear();
+      return conclude(isStuck, logs);
     }
+  }
+
+  private Verdict conclude(boolean isViolated, Logs logs) {
+    var doubt =
+        Warning.unfinished(
+            "not decided, since a log could not be read to its end; copy it again, or unpack its readable part");
+    var judgement = isViolated ? Judgement.violated() : Judgement.passed();
+    return conclude(judgement.with(logs.isCutOff() ? List.of(doubt) : List.of()));
   }
 
   private static LogCheck check(Logs logs) {
@@ -105,7 +118,7 @@ final class CephLogCommand extends Subcommand {
     }
   }
 
-  private boolean report(LogCheck result) {
+  private void report(LogCheck result) {
     if (json) {
       print(result.json().toString());
     } else {
@@ -114,6 +127,5 @@ final class CephLogCommand extends Subcommand {
     if (trace != null) {
       OutputFile.write(trace, result.trace());
     }
-    return result.isExact();
   }
 }

@@ -160,6 +160,10 @@ public final class DaemonLog implements AutoCloseable {
     return notes;
   }
 
+  boolean isCutOff() {
+    return reader.isCutOff();
+  }
+
   boolean hasRank() {
     return line.rank() != LogEntry.NO_RANK;
   }

@@ -31,6 +31,7 @@ final class LineReader {
   private long lineNumber;
   private boolean endsLinesWithCr;
   private boolean hasReportedLongLine;
+  private boolean isCutOff;
 
   /// Creates a reader that tells `notes` of any text that it loses.
   LineReader(List<LogFile> files, Consumer<String> notes) {
@@ -69,6 +70,11 @@ final class LineReader {
     return lineNumber;
   }
 
+  /// Whether a file could not be read to its end.
+  boolean isCutOff() {
+    return isCutOff;
+  }
+
   /// Appends more of the file to the unread part of the block, and returns false at its end. Keeps
   /// only the start of a line that is longer than half the buffer.
   private boolean fill() {
@@ -93,6 +99,7 @@ final class LineReader {
       }
       return length >= 0;
     } catch (IOException _) {
+      isCutOff = true;
       notes.accept("%s is cut off or damaged after line %s".formatted(file.name, lineNumber));
       file.close();
       block = "";

@@ -53,6 +53,11 @@ public record Logs(List<DaemonLog> daemons) implements AutoCloseable {
     return daemons.stream().flatMap(log -> log.notes().stream()).toList();
   }
 
+  /// Whether a file could not be read to its end, such as a truncated archive.
+  public boolean isCutOff() {
+    return daemons.stream().anyMatch(DaemonLog::isCutOff);
+  }
+
   @Override
   public void close() {
     daemons.forEach(DaemonLog::close);

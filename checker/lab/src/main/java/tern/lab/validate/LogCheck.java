@@ -36,11 +36,14 @@ public final class LogCheck {
     FOLLOWED,
 
     /// No run accounts for some line.
-    LOST;
+    LOST,
+
+    /// The kernel's own steps account for all that could be read, but a file is cut off.
+    NOT_DECIDED;
 
     @Override
     public String toString() {
-      return name().toLowerCase(Locale.ROOT);
+      return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
   }
 
@@ -54,16 +57,18 @@ public final class LogCheck {
   private final Map<Integer, String> reasons;
   private final Optional<LogMismatch> lost;
   private final Optional<LogEntry> finalCrash;
+  private final boolean isCutOff;
 
   /// Reads and follows the logs. Throws a `UserError` if they are not of the kind that it needs.
   public LogCheck(Logs logs) {
     recording = new Recording(logs);
+    isCutOff = logs.isCutOff();
     var result = new LogValidator(recording, RecordedModel.of(recording)).validate();
     run = result.run();
     reasons = result.reasons();
     lost = result.lost();
     finalCrash = result.finalCrash();
-    if (isExact() && !replay(run.model()).last().cluster().equals(run.cluster())) {
+    if (!differs() && !replay(run.model()).last().cluster().equals(run.cluster())) {
       throw new IllegalStateException("the steps of an exact run do not replay");
     }
   }
@@ -73,11 +78,19 @@ public final class LogCheck {
     return verdict() == Verdict.EXACT;
   }
 
+  /// Whether the kernel cannot follow the logs, or can do so only with departures.
+  public boolean differs() {
+    return lost.isPresent() || !run.departures().isEmpty();
+  }
+
   Verdict verdict() {
     if (lost.isPresent()) {
       return Verdict.LOST;
     }
-    return run.departures().isEmpty() ? Verdict.EXACT : Verdict.FOLLOWED;
+    if (!run.departures().isEmpty()) {
+      return Verdict.FOLLOWED;
+    }
+    return isCutOff ? Verdict.NOT_DECIDED : Verdict.EXACT;
   }
 
   /// Returns the departures, the earliest first.
@@ -166,6 +179,7 @@ public final class LogCheck {
                   .formatted(finalCrash.map(it -> " up to the crash at " + it.place()).orElse(""));
           case FOLLOWED -> "followed with departures from the kernel";
           case LOST -> "lost: the kernel cannot follow the run";
+          case NOT_DECIDED -> "not decided: the kernel follows the run as far as it can be read";
         };
     return "%s (Ceph %s, variant %s)".formatted(finding, release, protocol());
   }
