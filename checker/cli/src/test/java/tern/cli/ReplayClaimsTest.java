@@ -58,7 +58,7 @@ final class ReplayClaimsTest {
   }
 
   @Test
-  void anActionInTheInitialStateGivesAWarning() throws IOException {
+  void anActionInTheInitialStateIsNotDecided() throws IOException {
     Files.writeString(
         file,
         """
@@ -67,6 +67,7 @@ final class ReplayClaimsTest {
         {"action": "Pass", "state": {"value": 1}}
         """);
     var ring = DiffClassesTest.Ring.class.getName();
-    assertOutcome(0, "Warning: the first step", "replay", "--model", ring, "--set", "first=0");
+    assertOutcome(2, "Not decided: the first step", "replay", "--model", ring, "--set", "first=0");
+    assertOutcome(0, "Pass", "explain", "--model", ring, "--set", "first=0");
   }
 }

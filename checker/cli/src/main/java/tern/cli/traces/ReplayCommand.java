@@ -1,6 +1,7 @@
 package tern.cli.traces;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -18,6 +19,7 @@ import tern.cli.command.Topic.Heading;
 import tern.cli.html.Browser;
 import tern.cli.html.PageHint;
 import tern.engine.text.Plain;
+import tern.engine.text.Warning;
 import tern.harness.Verdict;
 import tern.tla.trace.TraceReplay;
 
@@ -29,7 +31,7 @@ import tern.tla.trace.TraceReplay;
       "Tests that every step of a complete trace is possible.",
       "Shows the first difference between the trace and the protocol. For a model of Ceph or a Java class, also names each violated safety property; tern explain draws the trace. Reads traces in "
           + "Tern's NDJSON format, in Apalache's ITF format, and in TLC's text or JSON output.",
-      "Exit code: 0 the protocol allows every step, even if a property is violated; 1 a step differs; 2 bad input, or TLC cannot evaluate an invariant of the model's file.",
+      "Exit code: 0 the protocol allows every step, even if a property is violated; 1 a step differs; 2 bad input, or not decided, for example because TLC cannot evaluate an invariant of the model's file.",
     },
     footer = {
       "  tern replay cancel.ndjson",
@@ -66,6 +68,8 @@ public final class ReplayCommand extends ProtocolCommand {
   /// The writer for `--as-test`, which the binding of the first trace supplies; null until then.
   private Capabilities.@Nullable TestWriter testWriter;
 
+  private final List<Warning> doubts = new ArrayList<>();
+
   @Override
   protected boolean warnsOfConstantsAtOnce() {
     return true;
@@ -89,7 +93,7 @@ public final class ReplayCommand extends ProtocolCommand {
     if (files.size() > 1 && !json) {
       out().println(agreeing + " of " + files.size() + " traces are allowed");
     }
-    return conclude(models.judgement(/* isViolated= */ agreeing < files.size()));
+    return conclude(models.judgement(/* isViolated= */ agreeing < files.size()).with(doubts));
   }
 
   /// Replays one file, prints the result, and returns whether every step is allowed.
@@ -105,6 +109,7 @@ public final class ReplayCommand extends ProtocolCommand {
     }
     var outcome = opened.replay(this::note);
     var report = new ReplayReport(trace, binding, outcome);
+    report.firstStepDoubt().ifPresent(doubts::add);
     if (json) {
       print(report.json().toString());
     } else if (formats.printsDiagram()) {

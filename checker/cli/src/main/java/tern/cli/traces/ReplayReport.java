@@ -3,6 +3,7 @@ package tern.cli.traces;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.binding.Binding;
 import tern.binding.user.ClassBinding;
@@ -46,17 +47,9 @@ record ReplayReport(
       warnings.add(
           Warning.note("the trace has no step, so only its initial state was checked").line());
     }
-    var first = trace.steps().getFirst().call();
-    if (trace.format() == Trace.Format.NDJSON
-        && trace.hasStates()
-        && first != null
-        && !first.action().equals(NamedCall.INIT)) {
-      warnings.add(
-          Warning.note(
-                  "the first step was read as the initial state, so %s was not checked"
-                      .formatted(first))
-              .line());
-    }
+    firstStepDoubt()
+        .map(it -> outcome instanceof TraceReplay.Agreement ? it : it.asNote())
+        .ifPresent(it -> warnings.add(it.line()));
     var violated = trace.head().violates();
     if (violated != null && !binding.requiresNamedViolation()) {
       if (!violations.containsKey(violated)) {
@@ -68,6 +61,17 @@ record ReplayReport(
       warnings.add(uncheckedViolationWarning(violated, "another model or variant"));
     }
     return warnings;
+  }
+
+  /// Returns a doubt if the line that holds the initial state names an action.
+  Optional<Warning> firstStepDoubt() {
+    return Optional.ofNullable(trace.steps().getFirst().call())
+        .filter(_ -> trace.format() == Trace.Format.NDJSON && trace.hasStates())
+        .filter(it -> !it.action().equals(NamedCall.INIT))
+        .map(it ->
+            Warning.unfinished(
+                "the first step was read as the initial state, so %s was not checked; begin the trace with the action Init and the initial state"
+                    .formatted(it)));
   }
 
   static String uncheckedViolationWarning(String violated, String subject) {
