@@ -172,4 +172,23 @@ final class NotDecidedTest {
     }
     tern(0, "explain TMP/t.ndjson");
   }
+
+  @Test
+  @Tag("exhaustive")
+  void aSafetyPropertyThatValidateCannotCheckLeavesALogNotDecided() throws IOException {
+    writeModel(
+        "Quiet", "Spec", "PROPERTY QuietProp", "QuietProp == [][DOMAIN mds'[0].exports = {}]_vars");
+    Files.writeString(
+        directory.resolve("t.ndjson"),
+        """
+        {"tern":1,"model":"Quiet.cfg"}
+        {"action":"ExportDir"}
+        """);
+    assertTrue(tern(2, "validate TMP/t.ndjson").err().contains("QuietProp was not checked"));
+    tern(0, "validate TMP/t.ndjson --kernel-only");
+
+    writeModel(
+        "Quiet", "FairSpec", "PROPERTY QuietProp", "QuietProp == <>[](DOMAIN mds[0].exports = {})");
+    assertTrue(tern(0, "validate TMP/t.ndjson").out().contains("Not checked: QuietProp"));
+  }
 }

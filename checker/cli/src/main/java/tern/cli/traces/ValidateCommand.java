@@ -18,6 +18,8 @@ import tern.binding.report.ResultJson;
 import tern.ceph.CephBinding;
 import tern.ceph.fuzz.generated.ClusterSize;
 import tern.ceph.model.file.RootModule;
+import tern.ceph.model.invariants.InvariantEvaluator;
+import tern.ceph.model.invariants.OwnInvariants;
 import tern.ceph.trace.format.EnabledRepairs;
 import tern.ceph.trace.format.TraceFile;
 import tern.ceph.verify.validate.SpecValidator;
@@ -211,13 +213,33 @@ public final class ValidateCommand extends Subcommand {
         rejected.isEmpty() && validator.mode() == Mode.SPEC
             ? checkWithTlc(logName, validator, chosen, jar)
             : new LogReport(logName, validator, rejected, /* tlc= */ null);
+    var result = new Validation(modelName(header), chosen.established(), validator, report);
     var judgement =
-        models.judgement(report.mismatch().isPresent() || validator.hasUnexpectedViolation());
-    printValidation(
-        new Validation(modelName(header), chosen.established(), validator, report),
-        warning,
-        judgement);
+        models
+            .judgement(report.mismatch().isPresent() || validator.hasUnexpectedViolation())
+            .with(result.doubts());
+    if (judgement.passes() && !kernelOnly) {
+      judgement = judgement.with(uncheckedSafety(chosen));
+    }
+    printValidation(result, warning, judgement);
     return conclude(judgement);
+  }
+
+  /// Returns a doubt for each `PROPERTY` of the model's file that has a safety condition.
+  private static List<Warning> uncheckedSafety(CephBinding chosen) {
+    var declared = chosen.file().properties();
+    if (declared.temporalNames().isEmpty()) {
+      return List.of();
+    }
+    try {
+      var safety = InvariantEvaluator.safetyProperties(declared, chosen.config());
+      // This command has no option that skips a property.
+      return chosen.established().doubtsAbout(safety).stream()
+          .map(it -> Warning.unfinished(it.text()))
+          .toList();
+    } catch (UserError e) {
+      return List.of(OwnInvariants.notChecking(declared.temporalNames(), e));
+    }
   }
 
   /// Runs a log on the kernel. If `sound` rejects a log of an earlier release, and the repairs of
