@@ -100,7 +100,7 @@ final class FuzzCommandTest {
     says("all allowed by kernel and spec", 0, "validate TMP/small");
     tern(
         0,
-        "fuzz --ranks 9 --directories 50 --clients 9 --protocol sound --events 500 --check-every 1 --random-seed 1 --log TMP/large");
+        "fuzz --ranks 9 --clients 9 --protocol sound --events 500 --check-every 1 --random-seed 1 --log TMP/large");
     says("500 steps, all allowed by the kernel", 0, "validate TMP/large");
   }
 

@@ -10,12 +10,8 @@ import static tern.cli.oracle.Machine.pick;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import net.jqwik.api.Data;
@@ -27,12 +23,6 @@ import net.jqwik.api.Tuple;
 import net.jqwik.api.Tuple.Tuple1;
 import net.jqwik.api.lifecycle.AfterContainer;
 import tern.binding.Installation;
-import tern.ceph.fuzz.generated.ClusterSize;
-import tern.ceph.trace.format.TraceFile;
-import tern.ceph.trace.shrink.KernelViolation;
-import tern.ceph.verify.validate.Validator;
-import tern.cli.command.GeneratedModel;
-import tern.cli.command.ModelOptions;
 import tern.cli.oracle.Seeds;
 import tern.support.Cleanup;
 import tern.testing.Sharded;
@@ -217,34 +207,13 @@ class RefereeProperties {
     }
     var reported = names(parse(fuzzed));
     var validated = names(parse(drawn.tern(List.of("validate", log, "--json"))));
-    var lasting = violatedInLastState(log, validated);
-    assertTrue(reported.containsAll(lasting), line + " misses one of " + lasting);
+    assertTrue(reported.containsAll(validated), line + " misses one of " + validated);
     assertEquals(reported.isEmpty() ? 0 : 1, fuzzed.status(), line);
     var often = parse(fuzzed).at("/established/notes/NoncesInv").asString("");
     var walks = parse(fuzzed).get("walks");
     assertTrue(
         reported.contains("NoncesInv") || often.contains("of %s of %1$s walk".formatted(walks)),
         line + " does not say that it has checked every walk: " + often);
-  }
-
-  /// Returns those of the named invariants that are false at the end of a generated cluster's log.
-  /// The fuzzer only samples the earlier states.
-  private static List<String> violatedInLastState(String file, Collection<String> names)
-      throws IOException {
-    try (var in = Files.newInputStream(Path.of(file))) {
-      var log = TraceFile.log(file, in, Set.of());
-      var head = log.header().head();
-      var size = ClusterSize.named(String.valueOf(head.model())).orElseThrow();
-      var model = GeneratedModel.of(new ModelOptions(), size, head).model();
-      var validator = new Validator(model, /* own= */ List.of(), log, Validator.Mode.GENERATED);
-      assertEquals(Optional.empty(), validator.run(_ -> {}));
-      var last = validator.last();
-      return names.stream()
-          .filter(it ->
-              KernelViolation.named(it).orElse(null) instanceof KernelViolation.Broken broken
-                  && broken.isIn(model, last, last))
-          .toList();
-    }
   }
 
   private static void noLostUpdateHoldsOnlyWhereTlcLosesNone(RefereeCase drawn) {

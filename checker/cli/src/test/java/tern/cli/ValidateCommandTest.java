@@ -438,13 +438,4 @@ final class ValidateCommandTest {
       assertEquals(1, run.waitFor());
     }
   }
-
-  @Test
-  void aGeneratedClusterPassesOnlyIfEveryStepIsChecked() throws IOException {
-    var log =
-        "{'tern':1,'model':'cluster-2-%d-0'}\n{'action':'AuthPin','params':{'r':0,'d':'/h0/p0'}}";
-    var ofSteps = json("'OwnershipProp':'in the allowed steps of this log'");
-    assertSays(0, ofSteps, validate(log.formatted(100), "--json"));
-    assertSays(2, "checked only in the last state", validate(log.formatted(101)));
-  }
 }

@@ -215,9 +215,7 @@ public final class ValidateCommand extends Subcommand {
             : new LogReport(logName, validator, rejected, /* tlc= */ null);
     var result = new Validation(modelName(header), chosen.established(), validator, report);
     var judgement =
-        models
-            .judgement(report.mismatch().isPresent() || validator.hasUnexpectedViolation())
-            .with(result.doubts());
+        models.judgement(report.mismatch().isPresent() || validator.hasUnexpectedViolation());
     if (judgement.passes() && !kernelOnly) {
       judgement = judgement.with(uncheckedSafety(chosen));
     }

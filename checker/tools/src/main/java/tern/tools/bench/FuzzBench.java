@@ -34,7 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// thread, so other load on the machine has little effect.
 public final class FuzzBench {
   private static final ClusterSize LARGE = new ClusterSize(128, 100_000, 1_000);
-  private static final int LOG_EVENTS = 20_000;
+  private static final int LOG_EVENTS = 200_000;
   private static final int SEED = 1;
 
   /// The value of `--check-every` that turns the periodic checks off.

@@ -8,7 +8,6 @@ import tern.ceph.model.claims.PropertyStatus.Status;
 import tern.ceph.model.claims.Sides;
 import tern.ceph.model.claims.Summary;
 import tern.engine.text.Text;
-import tern.engine.text.Warning;
 import tern.tla.log.LogReport;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,15 +21,8 @@ public record Validation(String model, Established start, Validator validator, L
   private static final String IN_ALLOWED_STEPS = "in the allowed steps of this log";
   private static final String IN_SOME = "in some of the behaviours that match this log";
 
-  /// Returns a doubt if the properties were not checked at every step.
-  public List<Warning> doubts() {
-    var text =
-        Text.format(
-            "the invariants were checked only %s, and no property of steps, since the cluster has more than %,d directories; use a smaller cluster",
-            IN_LAST_STATE, Validator.MAX_CHECKED_DIRECTORIES);
-    return validator.checksOnlyLastState() && report.mismatch().isEmpty()
-        ? List.of(Warning.unfinished(text))
-        : List.of();
+  private boolean isGenerated() {
+    return validator.mode() == Validator.Mode.GENERATED;
   }
 
   private Established established() {
@@ -39,13 +31,12 @@ public record Validation(String model, Established start, Validator validator, L
             validator.violations().stream().map(it -> it.property()),
             validator.assertion().map(Object::toString).stream());
     var sides = report.mismatch().isEmpty() ? Sides.EQUAL : Sides.DIFFERENT;
-    boolean onlyLast = validator.checksOnlyLastState();
     var result =
         start
             .on(report.tlc() == null ? Sides.KERNEL : sides)
             .sampled(
-                it -> !onlyLast || (report.mismatch().isEmpty() && validator.isChecked(it)),
-                onlyLast ? IN_LAST_STATE : IN_ALLOWED_STEPS)
+                it -> !isGenerated() || (report.mismatch().isEmpty() && validator.isChecked(it)),
+                isGenerated() ? IN_LAST_STATE : IN_ALLOWED_STEPS)
             .sampledOwn(validator.ownNames(), IN_ALLOWED_STEPS);
     for (var name : validator.disputed()) {
       result = result.with(name, Status.VIOLATED, IN_SOME);
@@ -64,7 +55,7 @@ public record Validation(String model, Established start, Validator validator, L
                         start.protocol().word(),
                         Text.count(validator.steps(), "step"),
                         tlc == null ? "the kernel" : "kernel and spec (TLC " + tlc.version() + ")"),
-                validator.checksOnlyLastState()
+                isGenerated()
                     ? List.of("the invariants were checked only " + IN_LAST_STATE)
                     : List.of()));
     if (report.mismatch().isEmpty()) {

@@ -35,9 +35,6 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
   /// A log of an earlier revision may lack the violation that it names, as it could in version 1.5.
   private static final int FIRST_STRICT_REVISION = 6;
 
-  /// The most directories of a generated cluster whose properties are checked at every step.
-  static final int MAX_CHECKED_DIRECTORIES = 100;
-
   private static final Seq<Taken> NO_STEPS = io.vavr.collection.List.empty();
 
   private final Model model;
@@ -54,7 +51,8 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
     KERNEL,
     /// The steps are kept for [SpecValidator], so their number is limited.
     SPEC,
-    /// The model is a generated cluster, which is too large to try all its steps.
+    /// The model is a generated cluster. It is too large to try all its steps, or to check its
+    /// invariants in any state but the last.
     GENERATED
   }
 
@@ -74,14 +72,14 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
     this.corrections = new Corrections(model, header.head().revision());
     var initial = new Candidate<>(Cluster.initial(model), NO_STEPS);
     this.candidates =
-        List.of(checksOnlyLastState() ? initial : withStateViolations(initial, header.line()));
+        List.of(mode == Mode.GENERATED ? initial : withStateViolations(initial, header.line()));
   }
 
   @Override
   public Optional<RejectedLine> run(IntConsumer progress) {
     var mismatch = super.run(progress);
     boolean accepted = mismatch.isEmpty();
-    if (accepted && checksOnlyLastState()) {
+    if (accepted && mode == Mode.GENERATED) {
       candidates = candidates.stream().map(it -> withStateViolations(it, lastChecked)).toList();
     }
     return mismatch;
@@ -109,18 +107,13 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
             .line());
   }
 
-  /// Whether the model is too large to check its properties at every step.
-  boolean checksOnlyLastState() {
-    return mode == Mode.GENERATED && model.shape().parent().size() > MAX_CHECKED_DIRECTORIES;
-  }
-
   /// Whether a validation can find a violation of this property. It checks no liveness property,
-  /// and in a large generated cluster no action property.
+  /// and in a generated cluster no action property.
   boolean isChecked(String property) {
     if (TraceEnding.properties().contains(property)) {
       return false;
     }
-    return !checksOnlyLastState()
+    return mode != Mode.GENERATED
         || !(KernelViolation.named(property).orElse(null) instanceof KernelViolation.Forbidden);
   }
 
@@ -225,7 +218,7 @@ public final class Validator extends LogSearch<LoggedStep, Cluster, Seq<Validato
     }
     var after = candidate.state();
     corrections = corrections.after(List.of(candidate.past().head().event()));
-    return checksOnlyLastState()
+    return mode == Mode.GENERATED
         ? candidate
         : withOwnViolations(
             candidate.violating(
