@@ -13,7 +13,7 @@ public final class Evaluation {
   /// Runs `evaluation` and returns its result, or throws a `FaultException` if it fails.
   ///
   /// @param stateIndex the index of the evaluated state among those that the parent JVM sent, or
-  ///   [ReplyKind#NO_STATE]
+  ///   [tern.tla.wire.ReplyKind#NO_STATE]
   public static <T> T guarded(ITool tool, int stateIndex, Function<ITool, T> evaluation) {
     return guarded(tool, stateIndex, "the spec", evaluation);
   }
