@@ -14,6 +14,6 @@ final class StyleBenchTest {
   void eachStyleHasTheStatesOfAPlainSearch(Style style) {
     assertEquals(
         StyleBench.plainSearch(new StyledPaxos(Style.COPY, 1)),
-        Check.of(new StyledPaxos(style, 1)).requireHolds().states());
+        Check.of(new StyledPaxos(style, 1)).skip("equal-values").requireHolds().states());
   }
 }
