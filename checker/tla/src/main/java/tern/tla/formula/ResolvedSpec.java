@@ -1,0 +1,40 @@
+package tern.tla.formula;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tern.tla.wire.OperatorRole;
+
+/// The formulas of a spec that its configuration uses.
+///
+/// @param variables the names of the variables
+/// @param names the strings and the names of model values in the formulas, in the order in which
+///   TLC's parser has met them. That order decides what `CHOOSE` chooses.
+/// @param modelValues the names of the model values
+/// @param next the next-state relation, as a call if it has a name
+/// @param roles the role of each operator in the next-state relation, as written
+/// @param formulas each invariant, state constraint and further requested name
+/// @param actionConstraint the conjunction of the action constraints
+/// @param properties the part of each `PROPERTY` that a single state or step decides
+/// @param symmetry the set of permutations of the `SYMMETRY`
+public record ResolvedSpec(
+    List<String> variables,
+    List<String> names,
+    List<String> modelValues,
+    Formula init,
+    Formula next,
+    Map<String, OperatorRole> roles,
+    Map<String, Formula> formulas,
+    Formula actionConstraint,
+    Map<String, Safety> properties,
+    List<Formula> assumptions,
+    @Nullable Formula symmetry,
+    @Nullable Formula view) {
+
+  /// The conjuncts of a `PROPERTY` that a single state or step decides.
+  ///
+  /// @param initially a predicate of each initial state
+  /// @param everyStep an action that each step satisfies. A conjunct `[]P` appears as `P'`.
+  /// @param isWhole whether the property has no other conjunct
+  public record Safety(Formula initially, Formula everyStep, boolean isWhole) {}
+}
