@@ -48,6 +48,9 @@ final class Chunk {
 
   private long[] stepsByEvent = new long[64];
 
+  /// The first state with a step of each event that has one, by the event's id.
+  private int[] firstSources = new int[stepsByEvent.length];
+
   /// The number of the state that satisfies the search goal, or [#NONE].
   int goalState = NONE;
 
@@ -87,8 +90,11 @@ final class Chunk {
   private void countEvent(int event) {
     if (event >= stepsByEvent.length) {
       stepsByEvent = Arrays.copyOf(stepsByEvent, Math.max(2 * stepsByEvent.length, event + 1));
+      firstSources = Arrays.copyOf(firstSources, stepsByEvent.length);
     }
-    stepsByEvent[event]++;
+    if (stepsByEvent[event]++ == 0) {
+      firstSources[event] = from + expanded;
+    }
   }
 
   /// Copies the successor states that a worker has just computed into this chunk. Omits the states
@@ -173,6 +179,11 @@ final class Chunk {
   /// Returns the id of the event that leads to the successor at `index`. Only for a state machine.
   int arrivalEvent(int index) {
     return (int) successorNotes[index];
+  }
+
+  /// Returns the number of the first state with a step of an event, which must have one.
+  int firstSource(int event) {
+    return firstSources[event];
   }
 
   /// Returns the number of steps for each event, indexed by event id.

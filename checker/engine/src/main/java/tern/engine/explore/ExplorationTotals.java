@@ -6,6 +6,8 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -19,6 +21,9 @@ final class ExplorationTotals {
 
   /// The number of transitions of each event, by the event's id.
   long[] stepsByEvent = new long[64];
+
+  /// The first state with a step of each event, by the event's id. No checkpoint keeps this.
+  final Map<Integer, Integer> firstSources = new HashMap<>();
 
   long transitions;
   int expanded; // states are expanded in the order of their numbers, so this is also the next one
@@ -61,6 +66,9 @@ final class ExplorationTotals {
       stepsByEvent = Arrays.copyOf(stepsByEvent, counts.length);
     }
     for (int event = 0; event < counts.length; event++) {
+      if (stepsByEvent[event] == 0 && counts[event] > 0) {
+        firstSources.put(event, chunk.firstSource(event));
+      }
       stepsByEvent[event] += counts[event];
       transitions += counts[event];
     }

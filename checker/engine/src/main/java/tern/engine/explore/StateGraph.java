@@ -397,6 +397,14 @@ public final class StateGraph<S, E> {
     return counts;
   }
 
+  /// Returns the number of the first state with a step of each action, by action name. A search
+  /// that was resumed, or that several processes have made, lacks some.
+  public SortedMap<String, Integer> firstSources() {
+    var sources = new TreeMap<String, Integer>();
+    totals.firstSources.forEach((event, it) -> sources.merge(cache.action(event), it, Math::min));
+    return sources;
+  }
+
   /// Returns the heap usage of each data structure of the exploration. The first three in the list
   /// grow with every state found.
   public List<Footprint> footprints() {

@@ -33,7 +33,9 @@ public enum Doubt {
   /// TLC has evaluated the placeholder of an operator instead of its Java override.
   OVERRIDE,
   /// An `ASSUME` could not be evaluated.
-  ASSUMPTION;
+  ASSUMPTION,
+  /// TLC has recomputed an answer of Tern's evaluator of TLA+, and has got another.
+  EVALUATORS_DIFFER;
 
   /// Returns the name by which a user skips the doubt, such as `no-step`.
   @Override

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tern.checker.engine.NodeSystem;
@@ -34,6 +35,19 @@ class ExplorerTest {
     assertEquals(8, graph.depth());
     assertTrue(graph.complete());
     assertEquals(16L, graph.actionCounts().get("FILL_BIG"));
+  }
+
+  @Test
+  void knowsTheFirstStateWithAStepOfEachAction() {
+    var graph = explore(new TwoPhaseCommit(3), 2, NONE, List.of());
+    var expected = new TreeMap<String, Integer>();
+    var cursor = graph.cursor();
+    for (int i = 0; i < graph.size(); i++) {
+      int state = i;
+      cursor.go(state);
+      cursor.forEachStep((event, _, _) -> expected.putIfAbsent(cursor.action(event), state));
+    }
+    assertEquals(expected, graph.firstSources());
   }
 
   @Test

@@ -204,9 +204,11 @@ final class RequestHandler {
     var named = properties(request);
     List<TLCState> states = readStatesAndBeginReply(request, out);
     TLCState from = states.size() > 1 ? states.getFirst() : null;
-    var violated = guarded(0, it -> named.violatedBy(it, from, states.getLast()));
-    out.writeCount(violated.size());
-    violated.forEach(out::writeString);
+    for (TLCState to : states.subList(from == null ? 0 : 1, states.size())) {
+      var violated = guarded(0, it -> named.violatedBy(it, from, to));
+      out.writeCount(violated.size());
+      violated.forEach(out::writeString);
+    }
   }
 
   private void writePremises(ByteReader request, ByteWriter out) {

@@ -395,11 +395,23 @@ public final class SpecService implements AutoCloseable {
   /// @param from null to check `to` as an initial state
   @Internal
   public List<String> violatedBy(List<String> properties, @Nullable Value from, Value to) {
-    var states = from == null ? List.of(to) : List.of(from, to);
+    return violatedByEach(properties, from, List.of(to)).getFirst();
+  }
+
+  /// Returns the properties that are [violated by][#violatedBy] each of several steps from one
+  /// state, with one request. Without `from`, there must be only one state.
+  @Internal
+  public List<List<String>> violatedByEach(
+      List<String> properties, @Nullable Value from, List<Value> to) {
+    if (properties.isEmpty() || to.isEmpty()) {
+      return to.stream().map(_ -> List.<String>of()).toList();
+    }
+    var states = Stream.concat(Stream.ofNullable(from), to.stream()).toList();
     ByteWriter request = naming(properties);
     var _ = writeStates(states, request);
     var reply = connection.ask(RequestKind.CHECK_STEP, states, request);
-    return new Answer<>(reply, it -> it.readList(it::readString)).await();
+    return new Answer<>(reply, in -> to.stream().map(_ -> in.readList(in::readString)).toList())
+        .await();
   }
 
   /// Returns for each `~>` of a property whether its premise is true in one of some states.

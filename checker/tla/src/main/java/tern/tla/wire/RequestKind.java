@@ -32,8 +32,9 @@ public final class RequestKind {
   /// a list of one state.
   public static final int EXPAND_ACTION = 9;
 
-  /// Requests the properties that a step or an initial state violates. Contains the request's
-  /// number, the names of the properties, and a list of two states or of one.
+  /// Requests the properties that each step from a state, or an initial state, violates. Contains
+  /// the request's number, the names of the properties, and a list of the state and its successors,
+  /// or of the initial state alone.
   public static final int CHECK_STEP = 10;
 
   /// Changes constants, and requests the spec's variables and actions. Contains the request's
