@@ -58,7 +58,7 @@ final class Assumptions {
   }
 
   /// SANY lists an assumption once for each path of `EXTENDS` that leads to its module.
-  private static List<ExprNode> ofTlc(ITool tool) {
+  static List<ExprNode> ofTlc(ITool tool) {
     ExprNode[] all = tool.getAssumptions();
     return IntStream.range(0, all.length)
         .filter(i -> !tool.getAssumptionIsAxiom()[i])

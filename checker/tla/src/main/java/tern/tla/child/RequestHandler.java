@@ -24,6 +24,7 @@ import tern.tla.child.actions.PieceSplitter;
 import tern.tla.child.actions.TemporalProperties;
 import tern.tla.child.explain.ConditionProbe;
 import tern.tla.child.explain.FailingPart;
+import tern.tla.child.export.SpecExport;
 import tern.tla.child.tree.Evaluation;
 import tern.tla.child.tree.FaultException;
 import tern.tla.child.tree.Formulas;
@@ -33,7 +34,9 @@ import tern.tla.child.values.TlcDecoder;
 import tern.tla.child.values.TlcEncoder;
 import tern.tla.child.walk.WalkPrefix;
 import tern.tla.child.walk.WalkSeries;
+import tern.tla.formula.SpecWriter;
 import tern.tla.wire.Condition;
+import tern.tla.wire.ExportRequest;
 import tern.tla.wire.Fault;
 import tern.tla.wire.Fault.Kind;
 import tern.tla.wire.ReplyKind;
@@ -89,9 +92,16 @@ final class RequestHandler {
       case RequestKind.FAILING_PART -> writeFailingPart(request, out);
       case RequestKind.SET_CONSTANTS -> setConstants(request, out);
       case RequestKind.ROLES -> spec.writeRoles(out);
+      case RequestKind.EXPORT -> export(request, out);
       case RequestKind.OUTLINE -> spec.writeOutline(out);
       default -> throw new IllegalArgumentException("unknown kind of request: " + kind);
     }
+  }
+
+  private void export(ByteReader request, ByteWriter out) {
+    var resolved =
+        new SpecExport(spec).export(ExportRequest.read(request), Assumptions.ofTlc(tool));
+    new SpecWriter(out).write(resolved);
   }
 
   private void setConstants(ByteReader request, ByteWriter out) {

@@ -8,8 +8,8 @@ import tern.tla.wire.OperatorRole;
 /// The formulas of a spec that its configuration uses.
 ///
 /// @param variables the names of the variables
-/// @param names the strings and the names of model values in the formulas, in the order in which
-///   TLC's parser has met them. That order decides what `CHOOSE` chooses.
+/// @param names all strings and names that TLC has met while it loaded the spec, in that order,
+///   including those of model values. The order decides what `CHOOSE` chooses.
 /// @param modelValues the names of the model values
 /// @param next the next-state relation, as a call if it has a name
 /// @param roles the role of each operator in the next-state relation, as written

@@ -6,6 +6,15 @@ import org.jspecify.annotations.Nullable;
 
 /// The thing that a name refers to. Two names refer to the same thing if their symbols are equal.
 public sealed interface Symbol permits Primitive, Symbol.Variable, Symbol.Local, Symbol.Definition {
+  /// Returns a call of this symbol.
+  default Formula of(Formula... arguments) {
+    return of(List.of(arguments));
+  }
+
+  default Formula of(List<Formula> arguments) {
+    return new Formula.Call(this, arguments, this instanceof Definition it ? it.name() : "");
+  }
+
   /// A variable of the root module, by its position in [ResolvedSpec#variables].
   record Variable(int index) implements Symbol {}
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
 import tern.support.UserError;
 import tern.tla.config.ConfigFile;
+import tern.tla.formula.ResolvedSpec;
 import tern.tla.syntax.Declaration;
 import tern.tla.syntax.Declaration.Kind;
 import tern.tla.syntax.ParsedSpec;
@@ -26,6 +27,7 @@ import tern.tla.tlc.TlcJar;
 import tern.tla.tlc.TlcOptions;
 import tern.tla.tlc.TlcRun;
 import tern.tla.tlc.TlcSpec;
+import tern.tla.wire.ExportRequest;
 import tern.tla.wire.PropertyShape;
 
 /// A user's spec with its configuration, evaluated state by state. TLC starts with the first
@@ -157,6 +159,25 @@ public final class SpecEvaluator implements AutoCloseable {
   public List<String> violatedBy(@Nullable Value from, Value to) {
     var names = safetyProperties();
     return names.isEmpty() ? names : service().violatedBy(names, from, to);
+  }
+
+  /// Returns the spec's formulas, for Tern's own evaluator. Empty for any TLC but the bundled one,
+  /// which then evaluates everything.
+  ///
+  /// @param furtherNames the constants and operators that are wanted besides the invariants and the
+  ///   constraints
+  public Optional<ResolvedSpec> resolved(List<String> furtherNames) {
+    if (!tlc.isBundledVersion()) {
+      return Optional.empty();
+    }
+    var names = Stream.of(invariants(), constraints(), furtherNames).flatMap(List::stream).toList();
+    var request = new ExportRequest(names, properties(), nameOf("SYMMETRY"), nameOf("VIEW"));
+    return Optional.of(service().resolved(request));
+  }
+
+  /// Returns the name that follows a keyword of the configuration; empty if there is none.
+  private String nameOf(String keyword) {
+    return config.names(Set.of(keyword)).stream().findFirst().orElse("");
   }
 
   /// Starts a run of TLC that checks these temporal properties, and nothing else. It must end

@@ -27,8 +27,11 @@ import tern.checker.value.ValueEncoder;
 import tern.engine.Internal;
 import tern.engine.system.SelfWalking;
 import tern.engine.usercode.OptionalWork;
+import tern.tla.formula.ResolvedSpec;
+import tern.tla.formula.SpecReader;
 import tern.tla.wire.ActionSignature;
 import tern.tla.wire.Condition;
+import tern.tla.wire.ExportRequest;
 import tern.tla.wire.Fault;
 import tern.tla.wire.PropertyShape;
 import tern.tla.wire.ReplyKind;
@@ -204,6 +207,16 @@ public final class SpecService implements AutoCloseable {
     var outline = new Answer<>(reply, SpecOutline::read).await();
     var names = Stream.concat(outline.actions().stream(), namer().enclosingNames());
     return new SpecOutline(outline.operators(), Set.copyOf(names.toList()), outline.fairness());
+  }
+
+  /// Returns the formulas of the spec's behaviour, and those that are requested by name. Only the
+  /// bundled TLC can answer.
+  @Internal
+  public ResolvedSpec resolved(ExportRequest names) {
+    ByteWriter request = new ByteWriter();
+    names.write(request);
+    var reply = connection.ask(RequestKind.EXPORT, List.of(), request);
+    return new Answer<>(reply, it -> new SpecReader(it).read()).await();
   }
 
   /// Returns the names of the actions that the user wrote in `Next`.

@@ -67,5 +67,9 @@ public final class RequestKind {
   /// Contains the request's number, the names, and the states.
   public static final int PREMISES = 18;
 
+  /// Requests the spec's formulas, for Tern's own evaluator. Contains the request's number and an
+  /// [ExportRequest].
+  public static final int EXPORT = 19;
+
   private RequestKind() {}
 }

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import tern.tla.child.values.ModelValues;
 import tern.tla.child.values.TlcEncoder;
 import tern.tla.wire.ActionSignature;
 import tern.tla.wire.Fault.Kind;
+import tern.tla.wire.OperatorRole;
 import tern.tla.wire.SpecLocation;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpDeclNode;
@@ -38,10 +40,15 @@ public final class LoadedSpec {
   private final List<NamedAction> actions;
   private final UniqueString[] variables;
   private final Set<UniqueString> variableNames;
+
+  /// A string that TLC has numbered after all those of the spec, and before any that a step builds.
+  private final UniqueString loaded;
+
   private OperatorRoles.@Nullable Roles roles;
 
   public LoadedSpec(ITool tool) {
     this.tool = tool;
+    this.loaded = UniqueString.uniqueStringOf("the end of loading");
     this.actions = ActionSplitter.split(tool);
     this.variables =
         Arrays.stream(TLCState.Empty.getVars())
@@ -79,6 +86,18 @@ public final class LoadedSpec {
       roles = OperatorRoles.of(tool);
     }
     return roles;
+  }
+
+  /// Returns the strings and the names that TLC has met while it loaded the spec.
+  public List<UniqueString> strings() {
+    return UniqueString.internTbl.toMap().values().stream()
+        .filter(it -> it.getTok() < loaded.getTok())
+        .toList();
+  }
+
+  /// Returns the role of each operator in the next-state relation, as the user wrote it.
+  public Map<String, OperatorRole> writtenRoles() {
+    return roles().written();
   }
 
   /// Returns TLC's processed modules. The cast is needed because `ITool` lacks this accessor in

@@ -39,7 +39,7 @@ public final class TemporalProperties {
   }
 
   /// Returns the conjuncts of a property, or of the operator that replaces it in the configuration.
-  private static List<Conjunct> conjuncts(ITool tool, OpDefNode written) {
+  public static List<Conjunct> conjuncts(ITool tool, OpDefNode written) {
     var used = Formulas.lookup(tool, written, Context.Empty) instanceof OpDefNode it ? it : written;
     return Conjuncts.of(tool, used.getBody(), Context.Empty);
   }
