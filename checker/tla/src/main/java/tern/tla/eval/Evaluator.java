@@ -1,0 +1,76 @@
+package tern.tla.eval;
+
+import tern.tla.eval.code.Env;
+import tern.tla.eval.code.Frame;
+import tern.tla.eval.code.Step;
+import tern.tla.eval.code.Successors;
+import tern.tla.eval.value.Undefined;
+
+/// Evaluates a [TranslatedSpec] on one thread.
+///
+/// Each method throws [Undefined] if TLC must answer instead, and a `CancellationException` soon
+/// after the thread is interrupted. The [Successors] of a call are valid until the next search.
+public final class Evaluator {
+  private final TranslatedSpec spec;
+  private final Frame frame;
+
+  Evaluator(TranslatedSpec spec, Frame frame) {
+    this.spec = spec;
+    this.frame = frame;
+  }
+
+  public Successors initialStates() {
+    return search(new Step[] {spec.init}, 0, 1, new int[spec.width()]);
+  }
+
+  /// Returns the steps from a state, in the order of the next-state relation.
+  public Successors successors(int[] state) {
+    return search(spec.actions, 0, spec.actions.length, state);
+  }
+
+  /// Returns the steps of [one part][TranslatedSpec#actionCount] of the relation.
+  public Successors successors(int[] state, int action) {
+    return search(spec.actions, action, action + 1, state);
+  }
+
+  private Successors search(Step[] actions, int from, int to, int[] state) {
+    Env env = frame.beginSearch(state);
+    try {
+      for (int i = from; i < to; i++) {
+        var _ = actions[i].run(env);
+      }
+    } catch (ArithmeticException | StackOverflowError failure) {
+      throw undefined(failure);
+    }
+    return frame.found();
+  }
+
+  public boolean holds(Code predicate, int[] state) {
+    return test(predicate, frame.enter(state));
+  }
+
+  public boolean holds(Code action, int[] from, int[] to) {
+    return test(action, frame.enter(from, to));
+  }
+
+  private static boolean test(Code formula, Env env) {
+    try {
+      return formula.expr.test(env);
+    } catch (ArithmeticException | StackOverflowError failure) {
+      throw undefined(failure);
+    }
+  }
+
+  /// Returns the number of a state function's value.
+  public int value(Code function, int[] state) {
+    try {
+      return function.expr.number(frame.enter(state));
+    } catch (ArithmeticException | StackOverflowError failure) {
+      throw undefined(failure);
+    }
+  }
+
+  private static Undefined undefined(Throwable failure) {
+    return new Undefined(failure instanceof ArithmeticException ? "an overflow" : "deep recursion");
+  }
+}

@@ -1,0 +1,111 @@
+package tern.tla.eval.code;
+
+import java.util.Arrays;
+import java.util.concurrent.CancellationException;
+import org.jspecify.annotations.Nullable;
+import tern.tla.eval.value.Pool;
+import tern.tla.eval.value.Val;
+
+/// All that one thread changes while it evaluates: the current step, and the memos.
+public final class Frame {
+  /// The most variables that a spec may have, since a set of them is a `long`.
+  public static final int MAX_VARIABLES = Long.SIZE;
+
+  private static final int TICKS_BETWEEN_POLLS = 1 << 14;
+
+  final Pool pool;
+  final Env empty;
+
+  /// The number of each variable's value.
+  int[] now;
+
+  /// The same after the step. A variable that is not assigned has its old value here, so that
+  /// `UNCHANGED` copies nothing.
+  int[] next;
+
+  /// The variables that have a value after the step, as a set of bits.
+  long assigned;
+
+  final long allVariables;
+  boolean isInEnabled;
+
+  /// The call that names the step so far, with the names that its arguments see.
+  @Nullable NamedAction naming;
+
+  Env namingScope;
+  final Successors found;
+
+  /// The table of each [Memo], and the value of each [Once], by its index.
+  @Nullable MemoTable[] tables = {};
+
+  @Nullable Val[] constants = {};
+
+  /// The number of words by which the tables may still grow.
+  int freeWords = 1 << 24;
+
+  private final int[] ownNext;
+  private int ticks;
+
+  public Frame(Pool pool, int width) {
+    this.pool = pool;
+    this.ownNext = new int[width];
+    this.now = ownNext;
+    this.next = ownNext;
+    this.allVariables = width == MAX_VARIABLES ? -1 : (1L << width) - 1;
+    this.found = new Successors(width);
+    this.empty = new Env(this);
+    this.namingScope = empty;
+  }
+
+  /// Prepares the evaluation of a state function, and returns its empty list of names.
+  public Env enter(int[] state) {
+    now = state;
+    assigned = 0;
+    return empty;
+  }
+
+  /// Prepares the evaluation of an action in a given step.
+  public Env enter(int[] from, int[] to) {
+    now = from;
+    next = to;
+    assigned = allVariables;
+    return empty;
+  }
+
+  /// Prepares the search for the successors of a state, which [#found] then holds.
+  public Env beginSearch(int[] state) {
+    System.arraycopy(state, 0, ownNext, 0, ownNext.length);
+    next = ownNext;
+    naming = null;
+    found.clear();
+    return enter(state);
+  }
+
+  public Successors found() {
+    return found;
+  }
+
+  boolean isAssigned(int variable) {
+    return (assigned >>> variable & 1) != 0;
+  }
+
+  /// Whether an action needs only a truth value now, instead of all ways to satisfy it.
+  boolean needsOnlyTruth() {
+    return assigned == allVariables || isInEnabled;
+  }
+
+  /// Counts an iteration or a call, so that an interrupt can end an endless evaluation.
+  void tick() {
+    if (++ticks % TICKS_BETWEEN_POLLS == 0 && Thread.currentThread().isInterrupted()) {
+      throw new CancellationException("the evaluation of the spec was interrupted");
+    }
+  }
+
+  /// Makes room for a cache's index.
+  void reserve(int index) {
+    if (index >= tables.length) {
+      tables = Arrays.copyOf(tables, 2 * index + 1);
+      constants = Arrays.copyOf(constants, tables.length);
+    }
+  }
+}

@@ -1,0 +1,184 @@
+package tern.tla.eval.code;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tern.tla.eval.value.FunVal;
+import tern.tla.eval.value.Undefined;
+import tern.tla.eval.value.Val;
+
+/// A variable, a local name, or a part of one, as in `log[m.dest]`. Equal paths are one object.
+public abstract class Path extends Expr {
+  private final Inputs itself = Inputs.only(this);
+  private final Map<Object, Path> members = new HashMap<>();
+
+  Path(int cost) {
+    super(cost, Inputs.NONE);
+  }
+
+  @Override
+  public Inputs inputs() {
+    return itself;
+  }
+
+  /// Whether a memo may read this path in advance. It must not evaluate a pending argument.
+  abstract boolean isKey();
+
+  abstract boolean isPrimed();
+
+  /// Returns the value of a [key][#isKey], or null if evaluating it would fail.
+  abstract @Nullable Val peek(Env env);
+
+  /// Returns the number of the value of a key, or 0 if evaluating it would fail.
+  int peekNumber(Env env) {
+    Val value = peek(env);
+    return value == null ? 0 : env.frame.pool.number(value);
+  }
+
+  /// Returns `this[key]`, where the key is a path or a concrete constant.
+  public final Path member(Expr key) {
+    Object name = key instanceof Constant constant ? constant.value : key;
+    return members.computeIfAbsent(name, _ -> new Member(this, key));
+  }
+
+  /// A variable of the spec, with or without a prime.
+  public static final class Variable extends Path {
+    final int index;
+    private final boolean isPrimed;
+
+    public Variable(int index, boolean isPrimed) {
+      super(1);
+      this.index = index;
+      this.isPrimed = isPrimed;
+    }
+
+    @Override
+    boolean isKey() {
+      return true;
+    }
+
+    @Override
+    boolean isPrimed() {
+      return isPrimed;
+    }
+
+    @Override
+    int peekNumber(Env env) {
+      Frame frame = env.frame;
+      if (!isPrimed) {
+        return frame.now[index];
+      }
+      return frame.isAssigned(index) ? frame.next[index] : 0;
+    }
+
+    @Override
+    @Nullable Val peek(Env env) {
+      return env.frame.pool.get(peekNumber(env));
+    }
+
+    @Override
+    public int number(Env env) {
+      int number = peekNumber(env);
+      if (number == 0) {
+        throw new Undefined("a variable that is read before it has a value");
+      }
+      return number;
+    }
+
+    @Override
+    public Val eval(Env env) {
+      return env.frame.pool.get(number(env));
+    }
+  }
+
+  /// A bound name, or a parameter of an operator that is not inlined.
+  public static final class Local extends Path {
+    private final boolean isKey;
+
+    private Local(boolean isKey) {
+      super(1);
+      this.isKey = isKey;
+    }
+
+    /// Returns a new name that always has a concrete value.
+    public static Local bound() {
+      return new Local(/* isKey= */ true);
+    }
+
+    /// Returns a new name for a pending argument, a lazy value or an operator.
+    public static Local parameter() {
+      return new Local(/* isKey= */ false);
+    }
+
+    @Override
+    boolean isKey() {
+      return isKey;
+    }
+
+    @Override
+    boolean isPrimed() {
+      return false;
+    }
+
+    @Override
+    @Nullable Val peek(Env env) {
+      return env.find(this).value;
+    }
+
+    @Override
+    public Val eval(Env env) {
+      return env.find(this).force();
+    }
+
+    @Override
+    Env passAs(Local parameter, Env scope, Env rest) {
+      Env entry = scope.find(this);
+      if (entry.value != null) {
+        return rest.with(parameter, entry.value);
+      }
+      return entry.code() instanceof Lambda lambda
+          ? rest.withPending(parameter, lambda, entry.scope())
+          : rest.withPending(parameter, this, scope);
+    }
+  }
+
+  static final class Member extends Path {
+    final Path parent;
+    final Expr key;
+
+    private Member(Path parent, Expr key) {
+      super(parent.cost() + key.cost() + 1);
+      this.parent = parent;
+      this.key = key;
+    }
+
+    @Override
+    boolean isKey() {
+      return parent.isKey() && (!(key instanceof Path path) || path.isKey());
+    }
+
+    @Override
+    boolean isPrimed() {
+      return parent.isPrimed() || (key instanceof Path path && path.isPrimed());
+    }
+
+    @Override
+    public Val eval(Env env) {
+      return parent.eval(env).apply(key instanceof Constant it ? it.value : key.eval(env));
+    }
+
+    @Override
+    @Nullable Val peek(Env env) {
+      Val argument = key instanceof Constant it ? it.value : ((Path) key).peek(env);
+      if (argument == null || !(parent.peek(env) instanceof FunVal function)) {
+        return null;
+      }
+      try {
+        int index = function.keys().indexOf(argument);
+        return index < 0 ? null : function.result(index);
+      } catch (Undefined ofAnotherType) {
+        return null;
+      }
+    }
+  }
+}
