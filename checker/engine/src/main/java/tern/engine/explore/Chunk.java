@@ -186,6 +186,12 @@ final class Chunk {
     return firstSources[event];
   }
 
+  /// Returns the class of the successor at `index`. Only if the graph [stores
+  /// classes][StateGraph#storesClasses].
+  int successorClass(int index) {
+    return PairTable.first(successorNotes[index]);
+  }
+
   /// Returns the number of steps for each event, indexed by event id.
   long[] stepsByEvent() {
     return stepsByEvent;

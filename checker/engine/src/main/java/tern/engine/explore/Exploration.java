@@ -144,11 +144,20 @@ final class Exploration<S, N, M, E> {
       Watchdog.inOwnCode();
       var worker = new Worker<>(cache, evaluator);
       for (var chunk = claim(); chunk != null; chunk = claim()) {
-        worker.expand(chunk, graph.sleepSets(), until, Watchdog::isOverdue);
+        expand(worker, chunk);
         deliver(chunk);
       }
     } catch (InterruptedException | RuntimeException | Error e) {
       abort(e);
+    }
+  }
+
+  private void expand(Worker<S, N, M, E> worker, Chunk chunk) {
+    Runnable expansion = () -> worker.expand(chunk, graph.sleepSets(), until, Watchdog::isOverdue);
+    if (cache.numbered != null) {
+      Watchdog.interruptIfOverdue(expansion);
+    } else {
+      expansion.run();
     }
   }
 

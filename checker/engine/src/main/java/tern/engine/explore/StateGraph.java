@@ -124,10 +124,13 @@ public final class StateGraph<S, E> {
   void addSteps(Chunk chunk, int index) {
     totals.beginState(size);
     int parent = totals.expanded;
+    var reduced = cache.reduced();
     for (int i = chunk.begin(index); i < chunk.end(index); i++) {
       int numberIfNew = size;
       if (cache.isMachine()) {
-        addWithEvent(chunk.successor(i), parent, chunk.arrivalEvent(i));
+        if (reduced == null || reduced.claim(chunk.successorClass(i), numberIfNew)) {
+          addWithEvent(chunk.successor(i), parent, chunk.arrivalEvent(i));
+        }
       } else if (add(chunk.successor(i), parent) == numberIfNew) {
         sleepSets.set(numberIfNew, chunk.sleepSet(i));
       }
@@ -350,6 +353,12 @@ public final class StateGraph<S, E> {
   /// Whether the search was reduced by a `NodeSymmetry`, and has tested it in full.
   public boolean provesSymmetry() {
     return cache.renamings != null && cache.renamings.symmetry.isProved();
+  }
+
+  /// Whether each state is the first of a class that a `NumberedMachine` defines. Paths are real,
+  /// but [#forEachStep] leads to the stored state of each successor's class.
+  public boolean storesClasses() {
+    return cache.reduced() != null;
   }
 
   /// Returns the limit that stopped the exploration, if the graph is incomplete because of one.

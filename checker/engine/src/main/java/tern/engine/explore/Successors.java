@@ -55,8 +55,8 @@ final class Successors {
   /// @param changed a bit set of the [VectorTree] cells to recompute: the ancestors of the changed
   ///   elements
   /// @param note a value that the graph stores with the successor if that is new. A state machine
-  ///   skips no steps, so its note is the id of the step's event. For any other system, it is the
-  ///   successor's sleep set.
+  ///   skips no steps, so its note is the id of the step's event, paired with any class. For any
+  ///   other system, it is the successor's sleep set.
   void add(int[] cells, long changed, long note) {
     waitingNotes[waiting] = note;
     System.arraycopy(cells, 0, vectors[waiting], 0, cells.length);

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Step;
 import tern.engine.explore.StateGraph.Caught;
 import tern.engine.moves.Expander;
+import tern.engine.moves.NumberedStates;
 import tern.engine.moves.PropertyEvaluator;
 import tern.engine.moves.SleepSets;
 import tern.engine.moves.StateBatch;
@@ -18,7 +18,6 @@ import tern.engine.store.PairTable;
 import tern.engine.store.RecentRoots;
 import tern.engine.store.VectorTree;
 import tern.engine.system.ExplorationException;
-import tern.engine.system.Prefetching;
 import tern.engine.system.Thrown;
 import tern.engine.usercode.Watchdog;
 
@@ -58,12 +57,14 @@ final class Worker<S, N, M, E> {
     this.stateBatch = new StateBatch(cache.tree);
   }
 
-  /// Expands the states of a chunk and evaluates the questions on them.
+  /// Expands the states of a chunk and evaluates the questions on them. An interrupt of a
+  /// `NumberedMachine` leaves the rest of the chunk unexpanded.
   ///
   /// @param isOverdue whether to leave the rest of the chunk unexpanded. It is asked only for a
   ///   user's protocol, and only after the first state.
   void expand(Chunk chunk, SleepSets sleepSets, SearchTask.Until until, BooleanSupplier isOverdue) {
-    var collector = new Collector(chunk);
+    var reduced = cache.reduced();
+    var collector = reduced == null ? new Collector(chunk) : classCollector(chunk, reduced);
     successors.clear();
     for (int index = 0; index < chunk.assigned() && chunk.goalState == Chunk.NONE; index++) {
       int number = chunk.from + index;
@@ -85,6 +86,9 @@ final class Worker<S, N, M, E> {
           chunk.goalState = number;
         }
       } catch (RuntimeException e) {
+        if (cache.isInterrupted()) {
+          break;
+        }
         throw new ExplorationException(number, e);
       } catch (Error e) {
         if (cache.runsUserCode && Thrown.isViolation(e)) {
@@ -118,13 +122,9 @@ final class Worker<S, N, M, E> {
   }
 
   /// Decompresses `count` states, of which the first has this number.
-  @SuppressWarnings("unchecked") // a system prefetches its own state type
   private void readBatch(int number, int count) {
     stateBatch.read(number, count);
-    if (cache.system instanceof Prefetching<?> system) {
-      var states = IntStream.range(0, count).mapToObj(it -> cache.state(stateBatch.cells(it)));
-      ((Prefetching<S>) system).prefetch(states.toList());
-    }
+    expander.expect(stateBatch, count);
   }
 
   /// Returns the questions that are false in a state.
@@ -203,6 +203,21 @@ final class Worker<S, N, M, E> {
       checkStep(next);
       chunk.countSkippedStep(event);
     }
+  }
+
+  /// Returns a visitor like a [Collector], which skips each successor whose class has a state in
+  /// the graph.
+  private Expander.Visitor classCollector(Chunk chunk, NumberedStates<S, E> reduced) {
+    return (event, fair, next, changed) -> {
+      checkStep(next);
+      int classId = expander.successorClass();
+      if (reduced.firstOf(classId) == NumberedStates.NONE) {
+        chunk.countStep(event);
+        successors.add(next, changed, PairTable.pair(classId, event));
+      } else {
+        chunk.countSkippedStep(event);
+      }
+    };
   }
 
   // Queries on stored states, for StateGraph.

@@ -3,13 +3,19 @@ package tern.engine.moves;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Link;
 import tern.checker.engine.Move;
+import tern.engine.store.PairTable;
 import tern.engine.store.VectorTree;
 import tern.engine.store.VectorWriter;
 import tern.engine.system.IdleSteps;
+import tern.engine.system.NumberedSteps;
+import tern.engine.system.Prefetching;
 import tern.engine.system.StateMachines;
 import tern.engine.system.Thrown;
 
@@ -43,6 +49,9 @@ public final class Expander<S, N, M, E> implements StateView<S> {
 
   /// The helper that enumerates the steps of a state machine, or null for any other system.
   private final @Nullable MachineExpander<S, N, M, E> machine;
+
+  /// The helper for a `NumberedMachine`, or null for any other system.
+  private final @Nullable NumberedExpander<S> numbered;
 
   /// The reduction of a search without stale messages, or null.
   private final @Nullable Round round;
@@ -110,6 +119,7 @@ public final class Expander<S, N, M, E> implements StateView<S> {
         cache.machineCodec == null
             ? null
             : new MachineExpander<>(cache, cache.machineCodec, cells, this::recoverFromProtocol);
+    this.numbered = cache.numbered == null ? null : new NumberedExpander<>(cache.numbered, tree);
     Arrays.setAll(incomingLinks, node -> linksInto(cache.links(), node));
   }
 
@@ -173,9 +183,30 @@ public final class Expander<S, N, M, E> implements StateView<S> {
   /// form. The arguments are those that a [Visitor] receives. Under symmetry reduction, the result
   /// is that of the successor's representative.
   public long root(int[] next, long changed) {
+    var reduced = cache.reduced();
+    int first = reduced == null ? NumberedStates.NONE : reduced.firstOf(successorClass());
+    if (first != NumberedStates.NONE) {
+      return tree.root().get(PairTable.FIRST_ID + first);
+    }
     return cache.renamings == null
         ? writer.write(next, changed)
         : writer.write(cache.renamings.representative(next));
+  }
+
+  /// Returns the class of the successor that is being visited. Only if [TransitionCache#reduced].
+  public int successorClass() {
+    return Objects.requireNonNull(numbered).successorClass();
+  }
+
+  /// Announces the first `count` states of a batch to a system that is faster if it knows them.
+  @SuppressWarnings("unchecked") // a system prefetches its own state type
+  public void expect(StateBatch batch, int count) {
+    if (numbered != null) {
+      numbered.expect(batch.vectors, count);
+    } else if (cache.system instanceof Prefetching<?> system) {
+      var states = IntStream.range(0, count).mapToObj(it -> cache.state(batch.cells(it)));
+      ((Prefetching<S>) system).prefetch(states.toList());
+    }
   }
 
   /// Makes the state at `index` in a prefetched batch the current state.
@@ -196,7 +227,20 @@ public final class Expander<S, N, M, E> implements StateView<S> {
 
   @Override
   public @Nullable NodeFacts machineFacts() {
+    if (numbered != null) {
+      return NumberedExpander.FACTS;
+    }
     return machine == null ? null : machine.facts();
+  }
+
+  @Override
+  public boolean testNumbers(Predicate<S> test) {
+    return Objects.requireNonNull(numbered).test(test);
+  }
+
+  @Override
+  public boolean testNumbersOfStep(BiPredicate<S, S> test) {
+    return Objects.requireNonNull(numbered).testStep(test);
   }
 
   @Override
@@ -249,7 +293,7 @@ public final class Expander<S, N, M, E> implements StateView<S> {
   /// Whether the current state is outside the bound, as it is taken to be if the bound throws.
   private boolean evaluateBound() {
     try {
-      return cache.isOutside(cells);
+      return numbered != null ? numbered.isOutside() : cache.isOutside(cells);
     } catch (Throwable e) {
       if (!recoverFromProtocol(e)) {
         throw e;
@@ -310,12 +354,35 @@ public final class Expander<S, N, M, E> implements StateView<S> {
     failure = null;
     thrown.clear();
     hasStep = false;
+    if (numbered != null) {
+      return forEachNumberedStep(numbered, visitor);
+    }
     outside = cache.isBounded() && evaluateBound();
     if (outside) {
       failure = cache.failure(cells);
       return true;
     }
     return machine != null ? forEachMachineStep(machine, visitor) : forEachNodeStep(visitor);
+  }
+
+  private boolean forEachNumberedStep(NumberedExpander<S> numbered, Visitor visitor) {
+    numbered.load(cells);
+    outside = cache.isBounded() && evaluateBound();
+    if (outside) {
+      return true;
+    }
+    NumberedSteps steps;
+    try {
+      steps = numbered.steps();
+    } catch (RuntimeException e) {
+      if (!recoverFromProtocol(e)) {
+        throw e;
+      }
+      return false;
+    }
+    numbered.visit(steps, cells, next, visitor);
+    hasStep = steps.count() > 0;
+    return hasStep;
   }
 
   private boolean forEachMachineStep(MachineExpander<S, N, M, E> machine, Visitor visitor) {

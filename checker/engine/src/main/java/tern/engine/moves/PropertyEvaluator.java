@@ -334,8 +334,7 @@ public final class PropertyEvaluator<S, N> {
 
   /// Evaluates the questions with the given indices, which read the global state.
   private void checkGlobal(BitSet indices, StateView<S> at, BitSet falses) {
-    // A cached test decodes only the parts that it reads, so it needs no state.
-    var state = cache.cachesPredicates ? null : at.state();
+    var state = cache.cachesPredicates || cache.numbered != null ? null : at.state();
     long fingerprint =
         cache.runsUserCode && at.isWatched()
             ? MutationFingerprint.of(state)
@@ -345,7 +344,7 @@ public final class PropertyEvaluator<S, N> {
       try {
         boolean isTrue =
             state == null
-                ? cachedTests.get(index).test(at.cells())
+                ? testVector(index, at)
                 : PropertyGuard.test(question.name(), tests.get(index), state, fingerprint);
         falses.set(index, !isTrue);
       } catch (Throwable e) {
@@ -355,6 +354,14 @@ public final class PropertyEvaluator<S, N> {
         falses.set(index, question.kind() == Kind.REACH); // the state is no witness
       }
     }
+  }
+
+  /// Evaluates a question without the whole state. A cached test decodes only the parts that it
+  /// reads.
+  private boolean testVector(int index, StateView<S> at) {
+    return cache.numbered != null
+        ? at.testNumbers(tests.get(index))
+        : cachedTests.get(index).test(at.cells());
   }
 
   /// Evaluates the questions that read only node values, and returns those that are false.

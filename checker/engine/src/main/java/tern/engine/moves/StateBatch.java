@@ -9,7 +9,7 @@ public final class StateBatch {
   public static final int MAX = 64;
 
   private final VectorTree tree;
-  private final int[][] vectors;
+  final int[][] vectors;
 
   public StateBatch(VectorTree tree) {
     this.tree = tree;

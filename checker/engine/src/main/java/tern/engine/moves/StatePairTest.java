@@ -32,7 +32,10 @@ final class StatePairTest<S> {
   void check(int[] cells, int[] next, StateView<S> at, BitSet falses) {
     int places = cache.tree.places;
     try {
-      if (!Arrays.equals(cells, 0, places, next, 0, places) && !allows(cells, next, places)) {
+      if (Arrays.equals(cells, 0, places, next, 0, places)) {
+        return;
+      }
+      if (!(cache.numbered != null ? at.testNumbersOfStep(test) : allows(cells, next, places))) {
         falses.set(question);
       }
     } catch (Throwable e) {

@@ -1,5 +1,7 @@
 package tern.engine.moves;
 
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tern.engine.system.Thrown;
 
@@ -26,6 +28,16 @@ public interface StateView<S> {
   boolean isDeadEnd();
 
   S state();
+
+  /// Tests this state of a `NumberedMachine`, if possible without building it.
+  default boolean testNumbers(Predicate<S> test) {
+    return test.test(state());
+  }
+
+  /// Tests the step of a `NumberedMachine` that is being visited.
+  default boolean testNumbersOfStep(BiPredicate<S, S> test) {
+    throw new IllegalStateException("no step is being visited");
+  }
 
   /// Returns the facts of a state machine's only node, or null for any other system. These facts
   /// cannot be cached, as a [StateVectorCodec] gives the node's value no id.

@@ -1,6 +1,7 @@
 package tern.engine.moves;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +24,7 @@ import tern.engine.store.VectorTree;
 import tern.engine.system.Channels;
 import tern.engine.system.Guard;
 import tern.engine.system.MergedValues;
+import tern.engine.system.NumberedMachine;
 import tern.engine.system.OnException;
 import tern.engine.system.PropertyGuard;
 import tern.engine.system.Question;
@@ -36,7 +38,8 @@ import tern.engine.usercode.Watchdog;
 ///
 /// A state is a vector of ids. Its elements are called places: one for each node, one for each
 /// channel, and a last one for the remaining budget. A state machine is the exception: its places
-/// are those of its [StateVectorCodec], and its moves are not cached.
+/// are those of its [StateVectorCodec], and its moves are not cached. The places of a
+/// [NumberedMachine] are its own numbers.
 ///
 /// A deliverable is an id for a message that a receiver can take next, together with its position
 /// in the channel; see [#inbox]. A note is what one node tells another; see `Effect.Tell`.
@@ -82,6 +85,9 @@ public final class TransitionCache<S, N, M, E> {
   /// The encoding of a state machine's states, or null if each node has one place.
   public final @Nullable StateVectorCodec<N> machineCodec;
 
+  /// The tables for a [NumberedMachine], or null for any other system.
+  public final @Nullable NumberedStates<S, E> numbered;
+
   /// The equal but [distinguishable][tern.engine.reflect.Details] values that this cache has given
   /// one id.
   public final MergedValues mergedValues;
@@ -123,9 +129,14 @@ public final class TransitionCache<S, N, M, E> {
         /* standIns= */ List.of());
   }
 
-  /// Like [#byNode], but stores states by component where [StateMachines#applyTo] allows it.
+  /// Like [#byNode], but stores a [NumberedMachine]'s own vectors, or else states by component
+  /// where [StateMachines#applyTo] allows it.
   public static <S, N, M, E> TransitionCache<S, N, M, E> forQuestions(
       NodeSystem<S, N, M, E> protocol, List<Question<S, N>> questions, OnException onException) {
+    var machine = StateMachines.numbered(protocol, questions);
+    if (machine != null) {
+      return new TransitionCache<>(protocol, onException, machine);
+    }
     return new TransitionCache<>(
         protocol,
         onException,
@@ -173,11 +184,10 @@ public final class TransitionCache<S, N, M, E> {
     this.afterNotes = new ArrayList<>();
     this.mergedValues = new MergedValues();
     this.round = null;
+    this.numbered = null;
     this.system = Guard.withForeignSends(protocol);
     this.runsUserCode = Guard.runsUserCode(system);
-    boolean throwsViolations =
-        runsUserCode || (system instanceof Trusted it && it.throwsViolations());
-    this.catching = onException == OnException.RECORD && throwsViolations;
+    this.catching = isCatching(system, onException);
     this.bounds = Bounded.of(system);
     var all = Channels.starts(system);
     boolean merges = equalValues == EqualValues.MERGED;
@@ -219,6 +229,41 @@ public final class TransitionCache<S, N, M, E> {
         bounds.stream().map(bound -> CachedPredicate.of(this, "a bound", bound)).toList();
   }
 
+  private TransitionCache(
+      NodeSystem<S, N, M, E> system, OnException onException, NumberedMachine<S, E> machine) {
+    this.system = system;
+    this.runsUserCode = false;
+    this.catching = isCatching(system, onException);
+    this.bounds = Bounded.of(system);
+    this.nodeCount = 1;
+    this.links = List.of();
+    this.mergedValues = new MergedValues();
+    this.ids = new IdTables<>(system, nodeCount, links, mergedValues, /* standIns= */ List.of());
+    this.numbered = new NumberedStates<>(machine, ids.events);
+    this.tree = NumberedStates.tree(machine.width());
+    // The rest is for nodes and channels.
+    this.contents = ids.contents;
+    this.budgets = ids.budgets;
+    this.classes = new TransitionClasses(nodeCount, links);
+    this.packer = new MovePacker<>(system, links, ids, classes);
+    this.cachesPredicates = false;
+    this.cachedBounds = List.of();
+    this.initialStates = List.of();
+    this.decoded = new PagedArray<>();
+    this.ownMoves = List.of();
+    this.receipts = List.of();
+    this.afterNotes = List.of();
+    this.machineCodec = null;
+    this.renamings = null;
+    this.round = null;
+  }
+
+  private static boolean isCatching(NodeSystem<?, ?, ?, ?> system, OnException onException) {
+    boolean throwsViolations =
+        Guard.runsUserCode(system) || (system instanceof Trusted it && it.throwsViolations());
+    return onException == OnException.RECORD && throwsViolations;
+  }
+
   /// Returns a cache for a round, which stores its own states, but shares everything else.
   public TransitionCache<S, N, M, E> reducedBy(Round round) {
     return new TransitionCache<>(this, round);
@@ -246,6 +291,7 @@ public final class TransitionCache<S, N, M, E> {
     this.afterNotes = shared.afterNotes;
     this.classes = shared.classes;
     this.machineCodec = shared.machineCodec;
+    this.numbered = shared.numbered;
     this.mergedValues = shared.mergedValues;
     this.renamings = shared.renamings;
   }
@@ -291,7 +337,13 @@ public final class TransitionCache<S, N, M, E> {
 
   /// Whether states are those of a state machine, and are stored by component.
   public boolean isMachine() {
-    return machineCodec != null;
+    return machineCodec != null || numbered != null;
+  }
+
+  /// Returns the tables of a [NumberedMachine] of which only the first state of each class is
+  /// stored, or null.
+  public @Nullable NumberedStates<S, E> reduced() {
+    return numbered != null && numbered.isReduced() ? numbered : null;
   }
 
   /// Whether equal but distinguishable values have been given one id.
@@ -326,7 +378,12 @@ public final class TransitionCache<S, N, M, E> {
 
   /// Whether an exception is to be recorded as a violation, rather than end the search.
   public boolean catches(Throwable e) {
-    return catching && Thrown.isViolation(e);
+    return catching && Thrown.isViolation(e) && !isInterrupted();
+  }
+
+  /// Whether a [NumberedMachine] throws because its thread has been interrupted.
+  public boolean isInterrupted() {
+    return numbered != null && Thread.currentThread().isInterrupted();
   }
 
   public boolean isBounded() {
@@ -371,12 +428,17 @@ public final class TransitionCache<S, N, M, E> {
 
   /// Returns the number of distinct initial states.
   public int starts() {
-    return initialStates.size();
+    return numbered != null ? numbered.starts.size() : initialStates.size();
   }
 
   /// Writes the vector of the initial state with index `start` to the beginning of `cells`.
   public void initial(int start, int[] cells) {
-    if (machineCodec != null) {
+    if (numbered != null) {
+      Watchdog.noteProgress();
+      int[] vector = numbered.starts.get(start);
+      Arrays.fill(cells, 0, tree.places, 0);
+      System.arraycopy(vector, 0, cells, 0, vector.length);
+    } else if (machineCodec != null) {
       Watchdog.noteProgress();
       machineCodec.write(
           initialStates.get(start).nodes().getFirst(), cells, machineCodec.noParts());
@@ -413,6 +475,9 @@ public final class TransitionCache<S, N, M, E> {
 
   /// Decodes a state vector to the system's global state.
   public S state(int[] cells) {
+    if (numbered != null) {
+      return numbered.state(cells);
+    }
     if (machineCodec != null) {
       return StateMachines.state(system, nodes(cells).getFirst());
     }

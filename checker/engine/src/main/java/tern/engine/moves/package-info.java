@@ -4,7 +4,8 @@
 /// values, messages and the contents of channels get integer ids, a state is a short vector of ids,
 /// and computing successors is a series of lookups ([Expander]). For steps that commute, only one
 /// order is looked up ([SleepSets]). A state machine's steps never recur, so none is kept, and its
-/// states are stored by component ([StateVectorCodec]).
+/// states are stored by component ([StateVectorCodec]). A TLA+ spec supplies vectors of its own
+/// ([NumberedStates]).
 ///
 /// A property of an actor system is evaluated once for each combination of the nodes and channels
 /// that it reads, so linearizability is decided once for each distinct history. Under symmetry, a

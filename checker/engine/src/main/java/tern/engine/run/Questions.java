@@ -38,7 +38,7 @@ public final class Questions {
     return switch (it.kind()) {
       case ALWAYS -> Question.ofState(it.name(), Question.Kind.INVARIANT, it.test());
       case EVERY_STEP ->
-          new Question<>(it.name(), Question.Kind.STEP, new Question.OfStatePair<>(it::allows));
+          new Question<>(it.name(), Question.Kind.STEP, new Question.OfStatePair<>(it.allows()));
       case NO_DEADLOCK ->
           new Question<>(
               it.name(),

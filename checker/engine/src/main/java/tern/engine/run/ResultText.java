@@ -97,7 +97,9 @@ public record ResultText<S, E>(Result<S, E> result) {
                     + it
                     + " are counted apart.\n")
             .orElse("")
-        + (result.symmetrySample() == 0 ? "" : "States are counted up to symmetry.\n")
+        + (result.symmetrySample() > 0 || graph.storesClasses()
+            ? "States are counted up to symmetry.\n"
+            : "")
         + Text.format(
             "%s, %s, depth %d%s: %s",
             Text.count(states, "state"),

@@ -3,6 +3,7 @@ package tern.engine.system;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
@@ -23,12 +24,26 @@ public final class StateMachines {
         && guarded.starts().getFirst().size() == 1
         && guarded.links().isEmpty()
         && guarded.purse().isEmpty()
-        && questions.stream()
-            .map(Question::scope)
-            .allMatch(it ->
-                it instanceof Question.OfState
-                    || it instanceof Question.AtEnd
-                    || it instanceof Question.OfStatePair);
+        && areGlobal(questions);
+  }
+
+  /// Returns the numbered form of `system`, if it has one and all `questions` are about its global
+  /// state.
+  @SuppressWarnings("unchecked") // the form has the types of its system
+  public static <S, N, E> @Nullable NumberedMachine<S, E> numbered(
+      NodeSystem<S, N, ?, E> system, List<Question<S, N>> questions) {
+    return system instanceof Trusted it && areGlobal(questions)
+        ? (NumberedMachine<S, E>) it.numberedMachine()
+        : null;
+  }
+
+  private static boolean areGlobal(List<? extends Question<?, ?>> questions) {
+    return questions.stream()
+        .map(Question::scope)
+        .allMatch(it ->
+            it instanceof Question.OfState
+                || it instanceof Question.AtEnd
+                || it instanceof Question.OfStatePair);
   }
 
   public static <S, N> S state(NodeSystem<S, N, ?, ?> system, N value) {

@@ -15,6 +15,11 @@ public interface Trusted {
     return null;
   }
 
+  /// Returns the system as a [NumberedMachine] with its own types, or null if it has no such form.
+  default @Nullable NumberedMachine<?, ?> numberedMachine() {
+    return null;
+  }
+
   /// Whether an exception from the system is a violation, although it runs no user's Java code.
   default boolean throwsViolations() {
     return false;

@@ -4,6 +4,7 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +64,20 @@ public final class Watchdog {
     private @Nullable Object step;
 
     private @Nullable Throwable thrown;
+
+    /// Whether the thread is in [Watchdog#interruptIfOverdue]. Guarded by this task.
+    private boolean isInterruptible;
+
+    synchronized void setInterruptible(boolean value) {
+      isInterruptible = value;
+      var _ = Thread.interrupted(); // the interrupt was for the job that has ended
+    }
+
+    synchronized void interrupt(Thread thread) {
+      if (isInterruptible) {
+        thread.interrupt();
+      }
+    }
 
     void run(Runnable work) {
       try {
@@ -176,6 +191,18 @@ public final class Watchdog {
     return task != null && task.watchdog.overdue;
   }
 
+  /// Runs a job on the current thread, which is interrupted if it becomes [overdue][#isOverdue]
+  /// meanwhile. The thread must be one of [#runAll].
+  public static void interruptIfOverdue(Runnable job) {
+    var task = Objects.requireNonNull(CURRENT.get());
+    task.setInterruptible(true);
+    try {
+      job.run();
+    } finally {
+      task.setInterruptible(false);
+    }
+  }
+
   /// Like [#run], for a job with a result.
   public <T> T call(Supplier<T> job) {
     var result = new ArrayList<T>();
@@ -253,6 +280,9 @@ public final class Watchdog {
       while (!awaitOnePoll(thread, tasks)) {
         var pastLimit = Duration.ofNanos(System.nanoTime() - begin).minus(limit);
         overdue = pastLimit.compareTo(grace) > 0;
+        for (int i = 0; overdue && i < tasks.size(); i++) {
+          tasks.get(i).interrupt(threads.get(i));
+        }
         long reportsBefore = reports;
         reports = tasks.stream().mapToLong(it -> it.reports).sum();
         if (reports == reportsBefore && tasks.stream().anyMatch(it -> it.inUserCode)) {
