@@ -209,6 +209,10 @@ final class Calls {
     var subroutine = new Subroutine(names, /* isClosed= */ home.names() == null);
     known.put(key, subroutine); // its body may call it
     subroutine.define(inline(definition, parameters, home));
+    if (definition
+        .isRecursive()) { // the inputs of its own calls are now known, so memos can be used
+      subroutine.define(inline(definition, parameters, home));
+    }
     return subroutine;
   }
 

@@ -101,7 +101,7 @@ public final class Library {
   public static Expr listed(Expr value) {
     boolean isConcrete =
         value instanceof Path path
-            ? path.isKey()
+            ? path.isAlwaysReady()
             : value instanceof Constant it
                 ? it.value.isConcrete()
                 : Functions.isAlwaysConcrete(value.bare())

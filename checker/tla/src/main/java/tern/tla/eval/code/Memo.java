@@ -20,7 +20,7 @@ final class Memo extends Expr {
   @Override
   public Val eval(Env env) {
     MemoTable table = table(env.frame);
-    if (table.isAbandoned) {
+    if (!table.isReady(env)) {
       return body.eval(env);
     }
     int number = table.find(env);
@@ -30,7 +30,7 @@ final class Memo extends Expr {
   @Override
   public boolean test(Env env) {
     MemoTable table = table(env.frame);
-    if (table.isAbandoned) {
+    if (!table.isReady(env)) {
       return body.test(env);
     }
     int number = table.find(env);
@@ -40,7 +40,7 @@ final class Memo extends Expr {
   @Override
   public int number(Env env) {
     MemoTable table = table(env.frame);
-    if (table.isAbandoned) {
+    if (!table.isReady(env)) {
       return body.number(env);
     }
     int number = table.find(env);

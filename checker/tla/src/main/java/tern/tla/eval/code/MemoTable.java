@@ -15,6 +15,10 @@ final class MemoTable {
   private static final int MAX_SAVING = 400;
 
   private final Path[] inputs;
+
+  /// The inputs that depend on an argument, which may be unevaluated.
+  private final Path[] parameters;
+
   private final int saving;
   private final Frame frame;
 
@@ -28,14 +32,26 @@ final class MemoTable {
   private int size;
   private long lookups;
   private long misses;
-  boolean isAbandoned;
+  private boolean isAbandoned;
 
   MemoTable(Inputs inputs, int cost, Frame frame) {
     this.inputs = inputs.paths.toArray(new Path[0]);
+    this.parameters =
+        Arrays.stream(this.inputs).filter(it -> !it.isAlwaysReady()).toArray(Path[]::new);
     this.saving = Math.min(cost, MAX_SAVING);
     this.frame = frame;
     this.key = new int[this.inputs.length];
     this.rows = new int[(key.length + 1) * (mask + 1)];
+  }
+
+  /// Whether the table is in use, and all its inputs can be read now.
+  boolean isReady(Env env) {
+    for (Path parameter : parameters) {
+      if (isAbandoned || !parameter.isReady(env)) {
+        return false;
+      }
+    }
+    return !isAbandoned;
   }
 
   /// Returns the number for the current values of the inputs, or 0.

@@ -21,18 +21,35 @@ public abstract class Path extends Expr {
     return itself;
   }
 
-  /// Whether a memo may read this path in advance. It must not evaluate a pending argument.
-  abstract boolean isKey();
+  /// Whether a memo may have this path as a key.
+  boolean isKey() {
+    return true;
+  }
+
+  /// Whether the path always has a concrete value, which is not so for a parameter.
+  abstract boolean isAlwaysReady();
+
+  /// Whether the path can be read now without evaluating an argument or listing a lazy value.
+  boolean isReady(Env env) {
+    return true;
+  }
 
   abstract boolean isPrimed();
 
-  /// Returns the value of a [key][#isKey], or null if evaluating it would fail.
+  /// Returns the value of a [ready][#isReady] path, or null if evaluating it would fail.
   abstract @Nullable Val peek(Env env);
 
-  /// Returns the number of the value of a key, or 0 if evaluating it would fail.
+  /// Returns the number of that value, or 0 if evaluating it would fail.
   int peekNumber(Env env) {
     Val value = peek(env);
     return value == null ? 0 : env.frame.pool.number(value);
+  }
+
+  /// Passes the value itself if that is at hand, so that the operator's memos can use it.
+  @Override
+  Env passAs(Local parameter, Env scope, Env rest) {
+    Val value = isReady(scope) ? peek(scope) : null;
+    return value != null ? rest.with(parameter, value) : super.passAs(parameter, scope, rest);
   }
 
   /// Returns `this[key]`, where the key is a path or a concrete constant.
@@ -53,7 +70,7 @@ public abstract class Path extends Expr {
     }
 
     @Override
-    boolean isKey() {
+    boolean isAlwaysReady() {
       return true;
     }
 
@@ -93,26 +110,32 @@ public abstract class Path extends Expr {
 
   /// A bound name, or a parameter of an operator that is not inlined.
   public static final class Local extends Path {
-    private final boolean isKey;
+    private final boolean isBound;
 
-    private Local(boolean isKey) {
+    private Local(boolean isBound) {
       super(1);
-      this.isKey = isKey;
+      this.isBound = isBound;
     }
 
     /// Returns a new name that always has a concrete value.
     public static Local bound() {
-      return new Local(/* isKey= */ true);
+      return new Local(/* isBound= */ true);
     }
 
     /// Returns a new name for a pending argument, a lazy value or an operator.
     public static Local parameter() {
-      return new Local(/* isKey= */ false);
+      return new Local(/* isBound= */ false);
     }
 
     @Override
-    boolean isKey() {
-      return isKey;
+    boolean isAlwaysReady() {
+      return isBound;
+    }
+
+    @Override
+    boolean isReady(Env env) {
+      Val value = peek(env);
+      return value != null && value.isConcrete();
     }
 
     @Override
@@ -153,8 +176,13 @@ public abstract class Path extends Expr {
     }
 
     @Override
-    boolean isKey() {
-      return parent.isKey() && (!(key instanceof Path path) || path.isKey());
+    boolean isAlwaysReady() {
+      return parent.isAlwaysReady() && (!(key instanceof Path path) || path.isAlwaysReady());
+    }
+
+    @Override
+    boolean isReady(Env env) {
+      return parent.isReady(env) && (!(key instanceof Path path) || path.isReady(env));
     }
 
     @Override

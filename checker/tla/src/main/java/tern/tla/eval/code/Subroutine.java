@@ -105,6 +105,11 @@ public final class Subroutine {
     }
 
     @Override
+    boolean isAlwaysReady() {
+      return false;
+    }
+
+    @Override
     boolean isPrimed() {
       return false;
     }
