@@ -50,7 +50,7 @@ public final class BenchCommand implements ToolCommand {
   @Option(
       names = "--state-machine",
       description =
-          "Benchmark only state machines, actors, a TLA+ spec and a user's invariant, which takes about ten minutes.")
+          "Benchmark only state machines, actors, TLA+ specs and a user's invariant, which takes about fifteen minutes.")
   private boolean stateMachine;
 
   @Mixin private TlcOption tlc = new TlcOption();

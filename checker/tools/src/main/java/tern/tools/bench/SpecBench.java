@@ -2,7 +2,6 @@ package tern.tools.bench;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -26,15 +25,15 @@ record SpecBench(Path module, TlcJar tlc, Consumer<String> print) {
   private static final Duration TLC_WARM_UP = Duration.ofSeconds(8);
   private static final Duration TLC_TIME = Duration.ofSeconds(20);
 
-  private static final int WARM_UP_STATES = 100_000;
-  private static final int STATES = 300_000;
+  private static final int WARM_UP_STATES = 500_000;
+  private static final int STATES = 2_000_000;
   private static final int WARM_UP_BEHAVIOURS = 240;
   private static final int BEHAVIOURS = 480;
   private static final int LENGTH = 100;
   private static final int WARM_UP_WALKS = 2_000;
   private static final int WALKS = 6_000;
-  private static final int WARM_UP_EVENTS = 60_000;
-  private static final int EVENTS = 180_000;
+  private static final int WARM_UP_EVENTS = 600_000;
+  private static final int EVENTS = 1_800_000;
 
   /// An action constraint that prints a line for every thousand steps. TLC itself counts all
   /// successors that it computes.
@@ -96,11 +95,11 @@ record SpecBench(Path module, TlcJar tlc, Consumer<String> print) {
   }
 
   private Sample explore(int states) {
-    return tern("explore", "--max-states", "" + states).explored();
+    return TernProcess.onSpec("explore", module, tlc, "--max-states", "" + states).explored();
   }
 
   private Sample fuzz(int events) {
-    var run = tern("fuzz", "--events", "" + events, "--steps", "" + LENGTH, "--random-seed", "1");
+    var run = TernProcess.onSpec("fuzz", module, tlc, "--events", "" + events, "--steps", "" + LENGTH, "--random-seed", "1");
     return walked(run.json().path("events").asLong(), run.ended());
   }
 
@@ -115,15 +114,6 @@ record SpecBench(Path module, TlcJar tlc, Consumer<String> print) {
   /// Returns the sample of random walks, in which each step reaches one state.
   private static Sample walked(long steps, TimedProcess ended) {
     return Sample.withoutMemory(steps, steps, ended.wall(), ended.wall(), ended.processor());
-  }
-
-  private TernProcess tern(String name, String... options) {
-    var command = new ArrayList<>(List.of(name, module.toString(), "--json", "--threads", "1"));
-    command.addAll(List.of(options));
-    if (!tlc.equals(TlcJar.bundled())) {
-      command.addAll(List.of("--tlc", tlc.path().toString()));
-    }
-    return TernProcess.run(command);
   }
 
   private Figure replay() {

@@ -1,10 +1,12 @@
 package tern.tools.bench;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import tern.cli.command.ExitCodes;
 import tern.support.Cleanup;
+import tern.tla.tlc.TlcJar;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -30,6 +32,16 @@ record TernProcess(JsonNode json, TimedProcess ended) {
       throw ended.failure("tern " + String.join(" ", arguments));
     }
     return new TernProcess(JsonMapper.shared().readTree(ended.output()), ended);
+  }
+
+  /// Runs a command on a TLA+ spec, with one thread.
+  static TernProcess onSpec(String name, Path module, TlcJar tlc, String... options) {
+    var command = new ArrayList<>(List.of(name, module.toString(), "--json", "--threads", "1"));
+    command.addAll(List.of(options));
+    if (!tlc.equals(TlcJar.bundled())) {
+      command.addAll(List.of("--tlc", tlc.path().toString()));
+    }
+    return run(command);
   }
 
   /// Returns the measurement of `tern explore`.

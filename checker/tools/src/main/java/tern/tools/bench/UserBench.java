@@ -22,12 +22,13 @@ public record UserBench(Path home, TlcJar tlc, Consumer<String> print) {
   public String run() {
     var machine = Hardware.here();
     print.accept("On " + machine);
+    var specs = new ExploreBench(home, tlc, print).run();
     var commit = new CommitBench(print);
     var searches = commit.search(CommitBench.SEARCHED);
     var figures = new ArrayList<>(commit.fuzz(home, tlc));
     figures.addAll(figuresOfClone());
     var all =
-        Map.of("machine", machine, "figures", figures, "searches", searches, "timings", timings());
+        Map.of("machine", machine, "specs", specs, "figures", figures, "searches", searches, "timings", timings());
     return JsonMapper.shared().writeValueAsString(new TreeMap<>(all));
   }
 
