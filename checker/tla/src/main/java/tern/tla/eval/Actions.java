@@ -3,9 +3,11 @@ package tern.tla.eval;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import tern.tla.eval.code.Expr;
 import tern.tla.eval.code.Library;
 import tern.tla.eval.value.SetVal;
+import tern.tla.eval.value.Val;
 import tern.tla.formula.Formula;
 import tern.tla.formula.Primitive;
 import tern.tla.formula.Symbol;
@@ -20,14 +22,23 @@ final class Actions {
   /// A part of the relation.
   ///
   /// @param name the name of its steps, or of the group of actions that it belongs to
-  record Action(String name, Expr code) {}
+  /// @param choices the constants that stand for its bound names
+  record Action(String name, List<Val> choices, Formula formula, Expr code) {}
 
   /// The way from the relation to one of its parts.
   ///
   /// @param isNamed whether it has passed the call of an action, so that the name is final
   /// @param marks marks code with the calls that it has passed
   /// @param copies the number of copies that the quantifiers so far have made
-  private record Route(String name, boolean isNamed, UnaryOperator<Expr> marks, int copies) {}
+  /// @param choices the elements that these quantifiers have bound
+  private record Route(
+      String name, boolean isNamed, UnaryOperator<Expr> marks, int copies, List<Val> choices) {
+    /// Returns the way to the copy for one of `count` elements.
+    Route choosing(Val element, int count) {
+      var more = Stream.concat(choices.stream(), Stream.of(element)).toList();
+      return new Route(name, isNamed, marks, copies * count, more);
+    }
+  }
 
   private final Translator translator;
   private final Calls calls;
@@ -41,7 +52,12 @@ final class Actions {
   static List<Action> of(Formula next, Scope scope, Translator translator) {
     var actions = new Actions(translator);
     var start =
-        new Route(StepNames.NEXT, /* isNamed= */ false, translator.stepNames::markByDefault, 1);
+        new Route(
+            StepNames.NEXT,
+            /* isNamed= */ false,
+            translator.stepNames::markByDefault,
+            1,
+            List.of());
     actions.split(next, scope, start);
     return actions.found;
   }
@@ -81,7 +97,8 @@ final class Actions {
   }
 
   private void add(Formula formula, Scope scope, Route route) {
-    found.add(new Action(route.name, route.marks.apply(translator.translate(formula, scope))));
+    Expr code = route.marks.apply(translator.translate(formula, scope));
+    found.add(new Action(route.name, route.choices, formula, code));
   }
 
   private void splitCall(
@@ -95,7 +112,8 @@ final class Actions {
               StepNames.nameOf(call),
               translator.stepNames.isAction(call),
               code -> calls.named(call, arguments, scope, code), // it hides the outer groups
-              route.copies);
+              route.copies,
+              route.choices);
     }
     split(definition.body(), Calls.pass(definition, arguments, scope.ofDefinitions()), inner);
   }
@@ -113,9 +131,9 @@ final class Actions {
         others.isEmpty()
             ? exists.body()
             : new Formula.Binding(exists.binder(), others, exists.body());
-    var inner = new Route(route.name, route.isNamed, route.marks, route.copies * elements.size());
     for (int i = 0; i < elements.size(); i++) {
       Expr element = translator.caches.constant(elements.get(i));
+      var inner = route.choosing(elements.get(i), elements.size());
       split(rest, translator.bindings.bind(first, element, scope), inner);
     }
   }

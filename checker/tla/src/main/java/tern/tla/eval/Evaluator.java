@@ -1,5 +1,6 @@
 package tern.tla.eval;
 
+import tern.tla.eval.code.Chooser;
 import tern.tla.eval.code.Env;
 import tern.tla.eval.code.Frame;
 import tern.tla.eval.code.Step;
@@ -20,21 +21,26 @@ public final class Evaluator {
   }
 
   public Successors initialStates() {
-    return search(new Step[] {spec.init}, 0, 1, new int[spec.width()]);
+    return search(new Step[] {spec.init}, 0, 1, frame.beginSearch(new int[spec.width()], null));
   }
 
   /// Returns the steps from a state, in the order of the next-state relation.
   public Successors successors(int[] state) {
-    return search(spec.actions, 0, spec.actions.length, state);
+    return search(spec.actions, 0, spec.actions.length, frame.beginSearch(state, null));
   }
 
   /// Returns the steps of [one part][TranslatedSpec#actionCount] of the relation.
   public Successors successors(int[] state, int action) {
-    return search(spec.actions, action, action + 1, state);
+    return search(spec.actions, action, action + 1, frame.beginSearch(state, null));
   }
 
-  private Successors search(Step[] actions, int from, int to, int[] state) {
-    Env env = frame.beginSearch(state);
+  /// Offers the steps of one part to a chooser, until it accepts one. Meanwhile the chooser must
+  /// not use this evaluator.
+  public void choose(int[] state, int action, Chooser chooser) {
+    var _ = search(spec.actions, action, action + 1, frame.beginSearch(state, chooser));
+  }
+
+  private Successors search(Step[] actions, int from, int to, Env env) {
     try {
       for (int i = from; i < to; i++) {
         var _ = actions[i].run(env);

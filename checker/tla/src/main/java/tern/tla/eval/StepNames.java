@@ -46,12 +46,12 @@ final class StepNames {
   }
 
   Expr mark(Formula.Call call, List<Expr> arguments, Expr body) {
-    return new NamedAction(event(nameOf(call), arguments), !isAction(call), body);
+    return new NamedAction(nameOf(call), event(nameOf(call), arguments), !isAction(call), body);
   }
 
   /// Names the steps of an action that has no other name.
   Expr markByDefault(Expr action) {
-    return new NamedAction(event(NEXT, List.of()), /* isGroup= */ true, action);
+    return new NamedAction(NEXT, event(NEXT, List.of()), /* isGroup= */ true, action);
   }
 
   private Expr event(String name, List<Expr> arguments) {

@@ -1,6 +1,5 @@
 package tern.tla.eval;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +9,10 @@ import tern.tla.eval.code.Frame;
 import tern.tla.eval.code.Step;
 import tern.tla.eval.value.Pool;
 import tern.tla.eval.value.Undefined;
+import tern.tla.eval.value.Val;
+import tern.tla.formula.Callers;
 import tern.tla.formula.Formula;
+import tern.tla.formula.Primitive;
 import tern.tla.formula.ResolvedSpec;
 
 /// A spec that is ready for evaluation. A state is an array with the number of each variable's
@@ -32,7 +34,8 @@ public final class TranslatedSpec {
   private final Translator translator;
   private final Scope root = Scope.root();
   private final Map<String, Code> formulas = new HashMap<>();
-  private final List<String> actionNames = new ArrayList<>();
+  private final List<Actions.Action> parts;
+  private final Callers asserting = new Callers(Primitive.ASSERT);
 
   final Step init;
   final Step[] actions;
@@ -43,12 +46,9 @@ public final class TranslatedSpec {
     this.numbering = new Numbering(spec, pool);
     this.translator = new Translator(spec, pool);
     this.init = translator.steps.search(translator.translate(spec.init(), root.primed(true)));
-    List<Step> searches = new ArrayList<>();
-    for (var action : Actions.of(spec.next(), root, translator)) {
-      actionNames.add(action.name());
-      searches.add(translator.steps.search(action.code()));
-    }
-    this.actions = searches.toArray(new Step[0]);
+    this.parts = Actions.of(spec.next(), root, translator);
+    this.actions =
+        parts.stream().map(it -> translator.steps.search(it.code())).toArray(Step[]::new);
   }
 
   /// Translates the initial predicate and the next-state relation.
@@ -97,7 +97,17 @@ public final class TranslatedSpec {
 
   /// Returns the name of the steps of such a part, or of the group of actions that it belongs to.
   public String actionName(int action) {
-    return actionNames.get(action);
+    return parts.get(action).name();
+  }
+
+  /// Returns the elements that such a part has in place of the names that `\E` binds.
+  public List<Val> actionChoices(int action) {
+    return parts.get(action).choices();
+  }
+
+  /// Whether such a part may call `Assert`.
+  public synchronized boolean mayAssert(int action) {
+    return asserting.include(parts.get(action).formula());
   }
 
   /// Returns a new evaluator. It has its own memos, so a thread should keep it.

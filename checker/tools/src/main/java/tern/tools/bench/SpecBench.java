@@ -99,7 +99,17 @@ record SpecBench(Path module, TlcJar tlc, Consumer<String> print) {
   }
 
   private Sample fuzz(int events) {
-    var run = TernProcess.onSpec("fuzz", module, tlc, "--events", "" + events, "--steps", "" + LENGTH, "--random-seed", "1");
+    var run =
+        TernProcess.onSpec(
+            "fuzz",
+            module,
+            tlc,
+            "--events",
+            "" + events,
+            "--steps",
+            "" + LENGTH,
+            "--random-seed",
+            "1");
     return walked(run.json().path("events").asLong(), run.ended());
   }
 

@@ -28,7 +28,17 @@ public record UserBench(Path home, TlcJar tlc, Consumer<String> print) {
     var figures = new ArrayList<>(commit.fuzz(home, tlc));
     figures.addAll(figuresOfClone());
     var all =
-        Map.of("machine", machine, "specs", specs, "figures", figures, "searches", searches, "timings", timings());
+        Map.of(
+            "machine",
+            machine,
+            "specs",
+            specs,
+            "figures",
+            figures,
+            "searches",
+            searches,
+            "timings",
+            timings());
     return JsonMapper.shared().writeValueAsString(new TreeMap<>(all));
   }
 

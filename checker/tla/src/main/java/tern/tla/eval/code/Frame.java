@@ -35,6 +35,9 @@ public final class Frame {
   Env namingScope;
   final Successors found;
 
+  /// Null if the search lists all steps.
+  @Nullable Chooser chooser;
+
   /// The table of each [Memo], and the value of each [Once], by its index.
   @Nullable MemoTable[] tables = {};
 
@@ -73,7 +76,10 @@ public final class Frame {
   }
 
   /// Prepares the search for the successors of a state, which [#found] then holds.
-  public Env beginSearch(int[] state) {
+  ///
+  /// @param itsChooser receives the steps instead, unless it is null
+  public Env beginSearch(int[] state, @Nullable Chooser itsChooser) {
+    chooser = itsChooser;
     System.arraycopy(state, 0, ownNext, 0, ownNext.length);
     next = ownNext;
     naming = null;
@@ -92,6 +98,12 @@ public final class Frame {
   /// Whether an action needs only a truth value now, instead of all ways to satisfy it.
   boolean needsOnlyTruth() {
     return assigned == allVariables || isInEnabled;
+  }
+
+  /// Returns the [#chooser] if it has a say now, or else null. Once an action needs only a truth
+  /// value, all alternatives lead to the same step.
+  @Nullable Chooser steering() {
+    return chooser == null || needsOnlyTruth() ? null : chooser;
   }
 
   /// Counts an iteration or a call, so that an interrupt can end an endless evaluation.

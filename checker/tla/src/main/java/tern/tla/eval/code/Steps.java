@@ -4,6 +4,7 @@ import java.util.List;
 import tern.tla.eval.value.Atom;
 import tern.tla.eval.value.SetVal;
 import tern.tla.eval.value.Undefined;
+import tern.tla.eval.value.Val;
 
 /// Turns an action into a search for its successors, as TLC reads it. The conjuncts run from left
 /// to right. `x' = e` and `x' \in S` assign `x` unless it has a value already, and are tests
@@ -104,7 +105,11 @@ public final class Steps {
       }
       frame.tick();
       int event = frame.naming == null ? 0 : frame.naming.event.number(frame.namingScope);
-      frame.found.add(event, frame.next);
+      if (frame.chooser != null) {
+        frame.chooser.offer(event, frame.next);
+      } else {
+        frame.found.add(event, frame.next);
+      }
       return true;
     }
   }
@@ -142,6 +147,11 @@ public final class Steps {
 
     @Override
     public boolean run(Env env) {
+      Chooser chooser = env.frame.steering();
+      if (chooser != null) {
+        chooser.tryEach(steps.length, i -> steps[i].run(env));
+        return true;
+      }
       boolean isFound = false;
       for (int i = 0; i < steps.length && !(isFound && env.frame.needsOnlyTruth()); i++) {
         isFound |= steps[i].run(env);
@@ -181,12 +191,21 @@ public final class Steps {
     @Override
     public boolean run(Env env) {
       SetVal elements = set.eval(env).set();
+      Chooser chooser = env.frame.steering();
+      if (chooser != null) {
+        chooser.tryElements(elements, it -> runFor(it, env));
+        return true;
+      }
       boolean isFound = false;
       for (int i = 0; i < elements.size() && !(isFound && env.frame.needsOnlyTruth()); i++) {
-        env.frame.tick();
-        isFound |= then.run(env.with(name, elements.get(i)));
+        isFound |= runFor(elements.get(i), env);
       }
       return isFound;
+    }
+
+    private boolean runFor(Val element, Env env) {
+      env.frame.tick();
+      return then.run(env.with(name, element));
     }
   }
 
@@ -267,12 +286,21 @@ public final class Steps {
         return test.test(env) && then.run(env);
       }
       SetVal elements = set.eval(env).set();
+      Chooser chooser = frame.steering();
+      if (chooser != null) {
+        chooser.tryEach(elements.size(), i -> runFor(elements.get(i), env));
+        return true;
+      }
       boolean isFound = false;
       for (int i = 0; i < elements.size() && !(isFound && frame.isInEnabled); i++) {
-        frame.tick();
-        isFound |= runWith(variable, frame.pool.number(elements.get(i)), then, env);
+        isFound |= runFor(elements.get(i), env);
       }
       return isFound;
+    }
+
+    private boolean runFor(Val element, Env env) {
+      env.frame.tick();
+      return runWith(variable, env.frame.pool.number(element), then, env);
     }
   }
 
@@ -336,6 +364,10 @@ public final class Steps {
       NamedAction outer = frame.naming;
       if (outer != null && !outer.isGroup) {
         return then.run(env);
+      }
+      Chooser chooser = frame.steering();
+      if (chooser != null && !action.isGroup && !chooser.wants(action.name)) {
+        return false;
       }
       Env outerScope = frame.namingScope;
       frame.naming = action;
