@@ -122,6 +122,7 @@ final class Actions {
     Formula.Bound first = exists.bounds().getFirst();
     Expr set = Library.listed(translator.bindings.set(first, scope));
     if (!(translator.caches.valueNow(set) instanceof SetVal elements)
+        || (elements.size() == 0 && exists.bounds().size() > 1) // a later set may fail
         || (long) elements.size() * route.copies > MAX_COPIES) {
       add(exists, scope, route);
       return;

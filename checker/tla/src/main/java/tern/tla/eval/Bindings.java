@@ -61,9 +61,11 @@ final class Bindings {
       ranges.add(new Range(name, translator.caches.around(Library.listed(set(bound, outer)))));
       scope = bind(bound, name, scope);
     }
-    Expr result = innermost.apply(ranges.getLast(), translator.translate(formula.body(), scope));
+    Range range = ranges.getLast();
+    Expr result = innermost.apply(range, translator.translate(formula.body(), scope));
     for (int i = ranges.size() - 2; i >= 0; i--) {
-      result = around.apply(ranges.get(i), translator.caches.around(result));
+      range = ranges.get(i).before(range);
+      result = around.apply(range, translator.caches.around(result));
     }
     return result;
   }

@@ -1,7 +1,9 @@
 package tern.tla.eval;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,7 +13,8 @@ import java.util.stream.Stream;
 record Grammar(List<Rule> rules) {
   private static final Pattern RULE = Pattern.compile("(.+?) +(:?=) (.+)");
   private static final Pattern HOLE = Pattern.compile("«(.+?)»");
-  private static final List<String> ATOMS = List.of("Int", "Int", "Int", "Bool", "Str", "Model");
+  private static final List<String> ATOMS =
+      List.of("Int", "Int", "Int", "Int", "Bool", "Str", "Model", "Message", "Bag");
   private static final List<String> CONSTRUCTORS =
       List.of("Set", "Set", "Seq", "Seq", "Fn", "Array", "Rec", "Pair");
 
@@ -74,6 +77,7 @@ record Grammar(List<Rule> rules) {
     /// The grammar for a hole that is marked with `!`.
     private final Grammar ofStates;
 
+    private final Set<Rule> used = new HashSet<>();
     private int names;
 
     /// The probability that a hole gets a text of another type.
@@ -94,6 +98,7 @@ record Grammar(List<Rule> rules) {
 
     String write(Grammar grammar, String type, int depth) {
       var rule = choose(grammar, type, depth);
+      used.add(rule);
       var text =
           rule.text
               .replaceAll("\\bT\\b", rule.argument(type))
@@ -117,9 +122,14 @@ record Grammar(List<Rule> rules) {
       return write(grammar, isMistaken ? anyType() : type, depth);
     }
 
-    /// Prefers local names, and then the rules that are special to the type.
+    /// Prefers the rules that it has not used yet, then local names, and then the rules that are
+    /// special to the type.
     private Rule choose(Grammar grammar, String type, int depth) {
       var all = grammar.rules.stream().filter(it -> it.gives(type)).toList();
+      var unused = all.stream().filter(it -> !it.isLocal && !used.contains(it)).toList();
+      if (depth > 0 && !unused.isEmpty()) {
+        return pick(unused);
+      }
       boolean isLeaf = depth <= 0 || random.nextInt(6) == 0;
       var fitting = some(all, all.stream().filter(it -> it.isLeaf == isLeaf));
       if (random.nextInt(3) < (isLeaf ? 2 : 1)) {

@@ -34,7 +34,7 @@ final class RandomSpec {
       Apply2(F(_, _), a, b) == F(a, b)
       Assign(a, b) == a = b
       Same(a) == a' = a
-      Twice(a) == a + a + y - y
+      Twice(a) == a + a + k - k
       Weight(m) == f[m] * 2 + Cardinality({e \\in t : e > f[m]})
       RECURSIVE Sum(_), Even(_), Odd(_)
       Sum(S) == IF S = {} THEN 0 ELSE LET e == CHOOSE e \\in S : TRUE IN e + Sum(S \\ {e})
@@ -63,11 +63,11 @@ final class RandomSpec {
 
   enum Kind {
     /// A state function.
-    VALUE(150),
+    VALUE(500),
     /// An action of `Next`.
-    STEP(50),
+    STEP(80),
     /// A `PROPERTY` of the form `[][A]_v`.
-    CHANGE(16),
+    CHANGE(30),
     /// A disjunct of `Init`.
     START(6);
 
@@ -133,6 +133,10 @@ final class RandomSpec {
   private String write(String type, int depth, String... sections) {
     var all = Stream.concat(Stream.of("constant"), Stream.of(sections)).toArray(String[]::new);
     return writer.write(Grammar.of(rules, all), type, depth);
+  }
+
+  List<Case> cases() {
+    return cases;
   }
 
   List<Case> cases(Kind kind) {

@@ -15,6 +15,26 @@ public final class Loops {
 
   /// `name \in set`.
   public record Range(Path.Local name, Expr set) {
+    /// Returns this range as the one before another in a list of bounds. If its set is empty, it
+    /// still evaluates the other set, since TLC does and may fail.
+    public Range before(Range later) {
+      if (later.set instanceof Constant it && it.value instanceof SetVal) {
+        return this;
+      }
+      return new Range(
+          name,
+          new Expr(0, set, later.set) {
+            @Override
+            public Val eval(Env env) {
+              SetVal elements = parts[0].eval(env).set();
+              if (elements.size() == 0) {
+                var _ = parts[1].eval(env).set();
+              }
+              return elements;
+            }
+          });
+    }
+
     Inputs inputsWith(Expr body) {
       return set.inputs().and(body.inputs().outside(List.of(name)));
     }

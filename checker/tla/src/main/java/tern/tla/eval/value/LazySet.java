@@ -114,7 +114,7 @@ public abstract sealed class LazySet extends Val {
 
     @Override
     boolean has(Val element) {
-      return !Atom.isUntypedModelValue(element) && Sets.isSubset(element, base);
+      return Sets.isSubset(element, base); // here TLC fails even for a model value
     }
 
     @Override

@@ -82,11 +82,19 @@ public final class Order {
     throw unlike();
   }
 
-  /// Throws if only one of two domains is that of a record. TLC may refuse to compare a record with
-  /// another kind of function.
+  /// Throws if only one of two domains is that of a record, or if they begin with atoms of
+  /// different kinds. TLC may refuse to compare such functions.
   static void requireLikeDomains(SetVal a, SetVal b) {
-    if (a.size() > 0 && b.size() > 0 && isString(a.get(0)) != isString(b.get(0))) {
-      throw unlike();
+    if (a.size() > 0 && b.size() > 0) {
+      Val first = a.get(0);
+      Val other = b.get(0);
+      boolean areUnlike =
+          (first instanceof Atom x && other instanceof Atom y)
+              ? x.kind != y.kind
+              : isString(first) != isString(other);
+      if (areUnlike) {
+        throw unlike();
+      }
     }
   }
 
