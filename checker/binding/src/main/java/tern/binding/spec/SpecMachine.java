@@ -6,15 +6,14 @@ import static tern.binding.spec.SpecRequests.ask;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
@@ -24,6 +23,8 @@ import tern.checker.tlc.StepName;
 import tern.checker.value.SpecState;
 import tern.checker.value.Value;
 import tern.engine.system.Fallible;
+import tern.engine.system.NumberedMachine;
+import tern.engine.system.NumberedMachine.StateTest;
 import tern.engine.system.Prefetching;
 import tern.engine.system.Renamed;
 import tern.engine.system.SelfWalking;
@@ -32,6 +33,8 @@ import tern.engine.system.Trusted;
 import tern.engine.verdict.DeclaredActions;
 import tern.harness.Property;
 import tern.harness.StateMachine;
+import tern.tla.eval.value.Undefined;
+import tern.tla.formula.ResolvedSpec;
 import tern.tla.load.SpecEvaluator;
 import tern.tla.tlc.NamedStep;
 import tern.tla.tlc.TlcException;
@@ -39,8 +42,8 @@ import tern.tla.trace.Fields;
 import tern.tla.trace.NamedCall;
 import tern.tla.wire.WalkRequest;
 
-/// A TLA+ spec as a protocol. TLC evaluates its steps, and the invariants and constraints of its
-/// configuration.
+/// A TLA+ spec as a protocol, with the invariants and constraints of its configuration. Tern's own
+/// evaluator answers if there is a [NumberedSpec], and otherwise TLC.
 public final class SpecMachine
     implements StateMachine<SpecState, NamedCall>,
         Bounded<SpecState>,
@@ -59,25 +62,86 @@ public final class SpecMachine
   private static final AtomicInteger SERIES_IDS = new AtomicInteger();
 
   private final SpecEvaluator spec;
-  private final SpecErrors errors = new SpecErrors();
+  private final SpecErrors errors;
+  private final TlcAnswers tlc;
+
+  /// Null if TLC evaluates everything.
+  private final @Nullable SearchedSpec searched;
+
+  /// The reason why the evaluator has refused the whole spec, or null.
+  private final @Nullable String refusal;
+
+  private final SpecAnswers answers;
   private final SpecPredicates predicates;
   private final SpecSafety safety;
   private final List<SpecState> starts;
 
-  /// The steps of the states that have been prefetched, but not yet expanded.
-  private final Map<SpecState, List<NamedStep>> prefetched = new ConcurrentHashMap<>();
+  /// Starts TLC, and translates the spec if TLC is the bundled one.
+  public SpecMachine(SpecEvaluator spec) {
+    this(spec, ask(() -> spec.resolved(/* furtherNames= */ List.of())));
+  }
 
   /// Starts TLC.
-  public SpecMachine(SpecEvaluator spec) {
+  ///
+  /// @param resolved the formulas for Tern's evaluator; without them, TLC evaluates everything
+  public SpecMachine(SpecEvaluator spec, Optional<ResolvedSpec> resolved) {
     this.spec = spec;
-    this.predicates = new SpecPredicates(spec, errors);
-    this.starts =
-        ask(() -> spec.service().initialStates()).stream().distinct().map(SpecState::new).toList();
-    this.safety = new SpecSafety(spec, errors, starts);
+    this.errors = new SpecErrors();
+    this.tlc = new TlcAnswers(spec, errors);
+    NumberedSpec numbered = null;
+    String reason = null;
+    try {
+      numbered = resolved.map(it -> new NumberedSpec(spec, it, tlc, new TlcShare())).orElse(null);
+    } catch (Undefined e) {
+      reason = e.getMessage();
+    }
+    this.refusal = reason;
+    this.searched = numbered == null ? null : new SearchedSpec(numbered, /* isReduced= */ false);
+    this.answers = numbered == null ? tlc : new OwnAnswers(numbered);
+    this.predicates = new SpecPredicates(spec, answers);
+    this.starts = answers.initialStates();
+    this.safety = new SpecSafety(spec, answers, starts, searched);
     if (starts.stream().noneMatch(predicates::isWithinConstraints)) {
       var scope = starts.isEmpty() ? "" : " within its CONSTRAINT";
       throw new InvalidProtocolException("the spec has no initial state" + scope, /* remedy= */ "");
     }
+  }
+
+  private SpecMachine(SpecMachine other, SearchedSpec searched) {
+    this.spec = other.spec;
+    this.errors = other.errors;
+    this.tlc = other.tlc;
+    this.searched = searched;
+    this.refusal = other.refusal;
+    this.answers = other.answers;
+    this.predicates = other.predicates;
+    this.starts = other.starts;
+    this.safety = new SpecSafety(spec, answers, starts, searched);
+  }
+
+  /// Returns this spec for a search that obeys its `SYMMETRY` and its `VIEW`. It must be
+  /// [#numbered].
+  public SpecMachine reduced() {
+    return new SpecMachine(this, new SearchedSpec(numbered().orElseThrow(), /* isReduced= */ true));
+  }
+
+  public boolean isReduced() {
+    return searched != null && searched.isReduced();
+  }
+
+  /// Returns the translated spec; empty if TLC evaluates everything.
+  public Optional<NumberedSpec> numbered() {
+    return Optional.ofNullable(searched).map(SearchedSpec::spec);
+  }
+
+  /// Returns the reason as a noun phrase, if the evaluator has refused the whole spec.
+  public Optional<String> refusal() {
+    return Optional.ofNullable(refusal);
+  }
+
+  @Override
+  public @Nullable NumberedMachine<?, ?> numberedMachine() {
+    return searched;
   }
 
   public SpecEvaluator spec() {
@@ -124,24 +188,7 @@ public final class SpecMachine
   /// invariant.
   @Override
   public List<Step<SpecState, NamedCall>> steps(SpecState state) {
-    return errors.evaluate(
-        state,
-        () -> admitted(takeSteps(state), StepName::action),
-        () -> stepsOfOtherActions(state));
-  }
-
-  /// Returns the steps of those actions that TLC can evaluate in a state.
-  private List<Step<SpecState, NamedCall>> stepsOfOtherActions(SpecState state) {
-    var steps = new ArrayList<Step<SpecState, NamedCall>>();
-    for (var action : spec.service().actions()) {
-      errors
-          .evaluate(
-              state,
-              () -> ask(spec.service().successors(state.variables(), action)),
-              List::<Value>of)
-          .forEach(next -> steps.add(new Step<>(call(action), new SpecState(next))));
-    }
-    return steps.stream().distinct().toList();
+    return answers.steps(state);
   }
 
   @Override
@@ -164,17 +211,13 @@ public final class SpecMachine
 
   @Override
   public void prefetch(List<SpecState> states) {
-    predicates.prefetch(states);
-    try {
-      var inside =
+    if (searched == null) {
+      tlc.predicates().prefetch(states);
+      tlc.prefetchSteps(
           states.stream()
-              .filter(predicates::isEvaluated)
+              .filter(tlc.predicates()::isEvaluated)
               .filter(predicates::isWithinConstraints)
-              .toList();
-      var steps = spec.service().namedStepsWithoutHelpers(variables(inside)).iterator();
-      inside.forEach(it -> prefetched.put(it, steps.next()));
-    } catch (TlcException ignored) {
-      // The error is reported when its state is expanded.
+              .toList());
     }
   }
 
@@ -195,16 +238,17 @@ public final class SpecMachine
   /// many states as all before it, so that slow invariants are not taken for a hang.
   private boolean isSuspect(int start, Set<List<String>> seen) {
     var state = starts.get(start);
-    if (!predicates.isEvaluated(state)) {
+    if (searched == null && !tlc.predicates().isEvaluated(state)) {
       int count = Math.clamp(start, 1, STARTS_PER_REQUEST);
-      predicates.prefetch(starts.subList(start, Math.min(start + count, starts.size())));
+      tlc.predicates().prefetch(starts.subList(start, Math.min(start + count, starts.size())));
     }
-    if (!predicates.isEvaluated(state)) {
+    List<String> falses;
+    try {
+      falses = predicates.falseIn(state);
+    } catch (InvalidProtocolException | TlcException _) {
       return true;
     }
-    var names =
-        Stream.concat(predicates.falseIn(state).stream(), safety.violatedAtStart(state).stream())
-            .toList();
+    var names = Stream.concat(falses.stream(), safety.violatedAtStart(state).stream()).toList();
     return !names.isEmpty() && seen.add(names);
   }
 
@@ -237,35 +281,6 @@ public final class SpecMachine
     return (long) (SHRINKING_WORK / Math.sqrt(initial().variables().toString().length()));
   }
 
-  private static List<Value> variables(List<SpecState> states) {
-    return states.stream().map(SpecState::variables).toList();
-  }
-
-  /// Converts the steps that are within the constraints, or whose state falsifies a predicate.
-  private List<Step<SpecState, NamedCall>> admitted(
-      List<NamedStep> steps, Function<StepName, ActionCall> name) {
-    predicates.prefetch(
-        steps.stream()
-            .filter(it -> !it.withinConstraints())
-            .map(it -> new SpecState(it.state()))
-            .toList());
-    return steps.stream()
-        .filter(it ->
-            it.withinConstraints() || !predicates.falseIn(new SpecState(it.state())).isEmpty())
-        .map(it -> new Step<>(call(name.apply(it.name())), new SpecState(it.state())))
-        .distinct()
-        .toList();
-  }
-
-  /// Returns all steps of a state, including those that a constraint cuts off. Removes them from
-  /// [#prefetched] to free the memory, or asks TLC if they are not there.
-  private List<NamedStep> takeSteps(SpecState state) {
-    var known = prefetched.remove(state);
-    return known != null
-        ? known
-        : ask(() -> spec.service().namedStepsWithoutHelpers(List.of(state.variables()))).getFirst();
-  }
-
   /// Asks TLC for the steps of a state, each with the names of all actions that it calls.
   private List<NamedStep> stepsWithAllNames(SpecState state) {
     return ask(() -> spec.namedSteps(state.variables()));
@@ -286,7 +301,7 @@ public final class SpecMachine
 
       @Override
       public List<Step<SpecState, NamedCall>> steps(SpecState state) {
-        return admitted(stepsWithAllNames(state), name);
+        return tlc.admitted(stepsWithAllNames(state), name);
       }
     };
   }
@@ -324,12 +339,12 @@ public final class SpecMachine
   public List<Property<SpecState>> properties() {
     var properties = new ArrayList<Property<SpecState>>();
     for (var name : spec.invariants().stream().distinct().toList()) {
-      properties.add(Property.always(name, state -> !predicates.falseIn(state).contains(name)));
+      int index = tlc.predicateNames.indexOf(name);
+      var test = new StateTest<SpecState>(index, it -> !predicates.falseIn(it).contains(name));
+      properties.add(Property.always(name, test));
     }
-    if (!spec.config().allowsDeadlock()) { // a step that is cut off counts, as in TLC
-      properties.add(
-          Property.noDeadlock(
-              state -> errors.evaluate(state, () -> !takeSteps(state).isEmpty(), () -> true)));
+    if (!spec.config().allowsDeadlock()) {
+      properties.add(Property.noDeadlock(answers::hasStep));
     }
     return properties;
   }
@@ -341,9 +356,7 @@ public final class SpecMachine
 
   /// Returns the value of a variable, a constant or a parameterless operator.
   public Value value(String name, SpecState state) {
-    return Fields.get(state.variables(), name)
-        .orElseGet(
-            () -> ask(() -> spec.service().values(List.of(name), state.variables())).getFirst());
+    return Fields.get(state.variables(), name).orElseGet(() -> answers.value(name, state));
   }
 
   @Override

@@ -7,26 +7,39 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.value.SpecState;
+import tern.engine.system.NumberedMachine.StepTest;
 import tern.harness.Property;
+import tern.tla.eval.value.Undefined;
 import tern.tla.load.SpecEvaluator;
+import tern.tla.tlc.TlcException;
 
-/// Each `PROPERTY` of a spec in the form in which random walks check it. `tern explore` leaves them
-/// to TLC.
+/// The conjuncts of each `PROPERTY` of a spec that a single state or step decides.
 public final class SpecSafety {
   private final SpecEvaluator spec;
-  private final SpecErrors errors;
+  private final SpecAnswers answers;
   private final Supplier<Set<SpecState>> starts;
 
-  SpecSafety(SpecEvaluator spec, SpecErrors errors, List<SpecState> starts) {
+  /// Null if TLC evaluates everything.
+  private final @Nullable SearchedSpec searched;
+
+  SpecSafety(
+      SpecEvaluator spec,
+      SpecAnswers answers,
+      List<SpecState> starts,
+      @Nullable SearchedSpec searched) {
     this.spec = spec;
-    this.errors = errors;
+    this.answers = answers;
     this.starts = Lazy.of(() -> Set.copyOf(starts));
+    this.searched = searched;
   }
 
-  /// Returns two properties for the conjuncts of each `PROPERTY` that a state or step decides, of
-  /// which one is about the initial states. Its liveness becomes a property that walks cannot
-  /// refute.
+  /// Returns each `PROPERTY` as random walks check it. The conjuncts that a state or step decides
+  /// become two properties, of which one is about the initial states. Its liveness becomes a
+  /// property that walks cannot refute.
   public List<Property<SpecState>> properties() {
     var properties = new ArrayList<Property<SpecState>>();
     for (var shape : ask(spec::shapes)) {
@@ -47,13 +60,57 @@ public final class SpecSafety {
     return properties;
   }
 
+  /// Returns a property of steps for each `PROPERTY` that a search can decide without TLC's run.
+  /// From now on, the search also takes a step that is cut off if it violates one of these.
+  public List<Property<SpecState>> whole() {
+    if (searched == null) {
+      return List.of();
+    }
+    var numbered = searched.spec();
+    var all = numbered.properties.get();
+    var worker = numbered.worker();
+    numbered.searchedProperties =
+        IntStream.range(0, all.size())
+            .filter(it -> isForSearch(all.get(it), searched, worker))
+            .boxed()
+            .toList();
+    return numbered.searchedProperties.stream().map(it -> ofSteps(all.get(it).name(), it)).toList();
+  }
+
+  private Property<SpecState> ofSteps(String name, int index) {
+    return Property.everyStep(
+        name, new StepTest<>(index, (from, to) -> !violatedBy(from, to).contains(name)));
+  }
+
+  /// Whether a search is to check a property. TLC's run finds a violation or an error in an initial
+  /// state at once. It is also faster if the evaluator cannot test the first steps, unless only the
+  /// search is reduced.
+  private static boolean isForSearch(
+      NumberedSpec.Safety property, SearchedSpec searched, SpecWorker worker) {
+    if (!property.isWhole()) {
+      return false;
+    }
+    var starts = searched.initialVectors();
+    var evaluator = worker.evaluator();
+    try {
+      if (searched.isReduced()) {
+        return starts.stream().allMatch(it -> worker.holds(property, /* from= */ null, it));
+      }
+      var steps = worker.steps(starts.getFirst());
+      for (int i = 0; i < steps.count(); i++) {
+        var _ = evaluator.holds(property.everyStep(), starts.getFirst(), steps.state(i));
+      }
+      return starts.stream().allMatch(it -> evaluator.holds(property.initially(), it));
+    } catch (Undefined | InvalidProtocolException | TlcException _) {
+      return false;
+    }
+  }
+
   List<String> violatedAtStart(SpecState start) {
-    return errors.evaluate(
-        start, () -> ask(() -> spec.violatedBy(/* from= */ null, start.variables())), List::of);
+    return answers.violatedBy(/* from= */ null, start);
   }
 
   private List<String> violatedBy(SpecState from, SpecState to) {
-    return errors.evaluate(
-        to, () -> ask(() -> spec.violatedBy(from.variables(), to.variables())), List::of);
+    return answers.violatedBy(from, to);
   }
 }

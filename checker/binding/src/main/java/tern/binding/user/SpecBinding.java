@@ -31,7 +31,7 @@ import tern.tla.load.LeftOutParts;
 import tern.tla.load.SpecEvaluator;
 import tern.tla.tlc.TlcJar;
 
-/// The binding of a user's TLA+ spec, which TLC evaluates.
+/// The binding of a user's TLA+ spec.
 public final class SpecBinding extends UserBinding {
   private final SpecMachine machine;
   private final List<String> options;
@@ -44,11 +44,31 @@ public final class SpecBinding extends UserBinding {
     this(name, new SpecMachine(spec), set, options);
   }
 
-  private SpecBinding(
+  /// Binds a spec that has been loaded.
+  public SpecBinding(
       String name, SpecMachine machine, SortedMap<String, String> set, List<String> options) {
     super(name, set, machine);
     this.machine = machine;
     this.options = List.copyOf(options);
+  }
+
+  /// Returns this binding with a search that obeys the spec's `SYMMETRY` and `VIEW`.
+  public SpecBinding withSymmetry() {
+    if (leftOutParts().reductions().isEmpty()) {
+      throw new UserError(
+          "--symmetry needs a SYMMETRY or a VIEW in the configuration of "
+              + name()
+              + "; add one, or remove the option");
+    }
+    if (machine.numbered().isEmpty()) {
+      var obstacle =
+          machine
+              .refusal()
+              .map(it -> "cannot evaluate " + it)
+              .orElse("works only with the bundled TLC");
+      throw new UserError("--symmetry needs Tern's own evaluator of TLA+, which " + obstacle);
+    }
+    return new SpecBinding(name(), machine.reduced(), set(), options);
   }
 
   SpecMachine machine() {
@@ -80,6 +100,11 @@ public final class SpecBinding extends UserBinding {
   @Override
   List<String> sourceOptions() {
     return options;
+  }
+
+  @Override
+  List<String> reductionOptions() {
+    return machine.isReduced() ? List.of("--symmetry") : List.of();
   }
 
   @Override

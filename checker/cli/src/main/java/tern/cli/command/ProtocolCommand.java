@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Predicate;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import tern.binding.spec.SpecMachine;
 import tern.binding.user.SpecBinding;
 import tern.binding.user.UserBinding;
 import tern.cli.command.AppliesTo.ProtocolKind;
@@ -93,7 +95,15 @@ public abstract class ProtocolCommand extends BindingCommand {
           .forEach(it -> err().println(Plain.of(Warning.note(it).line())));
       err().flush();
     }
-    return new SpecBinding(name, evaluator, constants, givenSpecOptions());
+    var machine =
+        searches() ? new SpecMachine(evaluator) : new SpecMachine(evaluator, Optional.empty());
+    return new SpecBinding(name, machine, constants, givenSpecOptions());
+  }
+
+  /// Whether the command searches the states of a spec, and so uses Tern's own evaluator. One that
+  /// only follows a trace leaves every step to TLC.
+  protected boolean searches() {
+    return true;
   }
 
   /// Whether the warnings about a spec's constants are printed when it is loaded. A command needs

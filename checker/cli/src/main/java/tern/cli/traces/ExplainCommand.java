@@ -109,6 +109,11 @@ public final class ExplainCommand extends ProtocolCommand {
   @Mixin private FormatOptions formats = new FormatOptions();
 
   @Override
+  protected boolean searches() {
+    return false;
+  }
+
+  @Override
   protected boolean warnsOfConstantsAtOnce() {
     return true;
   }

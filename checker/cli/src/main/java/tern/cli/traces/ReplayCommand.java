@@ -71,6 +71,11 @@ public final class ReplayCommand extends ProtocolCommand {
   private final List<Warning> doubts = new ArrayList<>();
 
   @Override
+  protected boolean searches() {
+    return false;
+  }
+
+  @Override
   protected boolean warnsOfConstantsAtOnce() {
     return true;
   }
