@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import tern.checker.tlc.StepName;
 import tern.tla.eval.code.Expr;
 import tern.tla.eval.code.Library;
 import tern.tla.eval.value.SetVal;
@@ -28,7 +29,7 @@ final class Actions {
   /// The way from the relation to one of its parts.
   ///
   /// @param isNamed whether it has passed the call of an action, so that the name is final
-  /// @param marks marks code with the calls that it has passed
+  /// @param marks marks code with the last name that it has passed
   /// @param copies the number of copies that the quantifiers so far have made
   /// @param choices the elements that these quantifiers have bound
   private record Route(
@@ -37,6 +38,10 @@ final class Actions {
     Route choosing(Val element, int count) {
       var more = Stream.concat(choices.stream(), Stream.of(element)).toList();
       return new Route(name, isNamed, marks, copies * count, more);
+    }
+
+    Route calling(String operator) {
+      return isNamed ? this : new Route(operator, isNamed, marks, copies, choices);
     }
   }
 
@@ -51,13 +56,7 @@ final class Actions {
 
   static List<Action> of(Formula next, Scope scope, Translator translator) {
     var actions = new Actions(translator);
-    var start =
-        new Route(
-            StepNames.NEXT,
-            /* isNamed= */ false,
-            translator.stepNames::markByDefault,
-            1,
-            List.of());
+    var start = new Route("Next", /* isNamed= */ false, code -> code, 1, List.of());
     actions.split(next, scope, start);
     return actions.found;
   }
@@ -77,6 +76,13 @@ final class Actions {
           splitCall(it, definition, scope, route);
       case Formula.Binding it when it.binder() == Formula.Binder.EXISTS ->
           splitExists(it, scope, route);
+      case Formula.Named it -> {
+        UnaryOperator<Expr> marks = code -> translator.named(it, scope, code);
+        split(
+            it.body(),
+            scope,
+            new Route(it.name(), it.isFinal(), marks, route.copies, route.choices));
+      }
       case Formula.Instance it -> {
         Scope inner = calls.substitute(it, scope, meanings);
         unshare(meanings);
@@ -92,7 +98,8 @@ final class Actions {
   }
 
   private static boolean isDisjunction(Formula formula) {
-    return (formula instanceof Formula.Call call && call.symbol() == Primitive.OR)
+    return (formula instanceof Formula.Named named && isDisjunction(named.body()))
+        || (formula instanceof Formula.Call call && call.symbol() == Primitive.OR)
         || (formula instanceof Formula.Binding it && it.binder() == Formula.Binder.EXISTS);
   }
 
@@ -105,17 +112,8 @@ final class Actions {
       Formula.Call call, Symbol.Definition definition, Scope scope, Route route) {
     List<Meaning> arguments = calls.arguments(call.arguments(), scope);
     unshare(arguments);
-    Route inner = route;
-    if (!route.isNamed && translator.stepNames.namesSteps(call)) {
-      inner =
-          new Route(
-              StepNames.nameOf(call),
-              translator.stepNames.isAction(call),
-              code -> calls.named(call, arguments, scope, code), // it hides the outer groups
-              route.copies,
-              route.choices);
-    }
-    split(definition.body(), Calls.pass(definition, arguments, scope.ofDefinitions()), inner);
+    Scope inner = Calls.pass(definition, arguments, scope.ofDefinitions());
+    split(definition.body(), inner, route.calling(StepName.withoutInstance(definition.name())));
   }
 
   private void splitExists(Formula.Binding exists, Scope scope, Route route) {

@@ -42,14 +42,7 @@ final class Calls {
   private record Key(Definition definition, boolean isPrimed, Object arguments) {}
 
   Expr call(Formula.Call call, Scope scope) {
-    List<Meaning> arguments = arguments(call.arguments(), scope);
-    return named(call, arguments, scope, apply(call.symbol(), arguments, scope, scope));
-  }
-
-  /// Marks the code of a call if the call names a step.
-  Expr named(Formula.Call call, List<Meaning> arguments, Scope scope, Expr code) {
-    var names = translator.stepNames;
-    return names.namesSteps(call) ? names.mark(call, operands(arguments, scope), code) : code;
+    return apply(call.symbol(), arguments(call.arguments(), scope), scope, scope);
   }
 
   List<Meaning> arguments(List<Formula> formulas, Scope scope) {

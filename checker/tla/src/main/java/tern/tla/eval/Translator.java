@@ -11,6 +11,7 @@ import tern.tla.eval.code.Failure;
 import tern.tla.eval.code.Functions;
 import tern.tla.eval.code.Library;
 import tern.tla.eval.code.Logic;
+import tern.tla.eval.code.NamedAction;
 import tern.tla.eval.code.Path;
 import tern.tla.eval.code.Steps;
 import tern.tla.eval.value.Atom;
@@ -28,7 +29,6 @@ final class Translator {
   final Caches caches;
   final Library library;
   final Steps steps;
-  final StepNames stepNames;
   final Calls calls = new Calls(this);
   final Bindings bindings = new Bindings(this);
 
@@ -42,7 +42,6 @@ final class Translator {
     this.caches = new Caches(pool, spec.variables().size());
     this.library = new Library(pool, caches);
     this.steps = new Steps(caches);
-    this.stepNames = new StepNames(spec.roles(), pool, caches);
     for (int i = 0; i < spec.variables().size(); i++) {
       unprimed.add(new Path.Variable(i, /* isPrimed= */ false));
       primed.add(new Path.Variable(i, /* isPrimed= */ true));
@@ -72,6 +71,7 @@ final class Translator {
           case Formula.If it -> choice(it.condition(), it.then(), it.otherwise(), scope);
           case Formula.Let it -> calls.let(it, scope);
           case Formula.Instance it -> calls.instance(it, scope);
+          case Formula.Named it -> named(it, scope, translate(it.body(), scope));
           case Formula.ForTlc it -> new Failure(it.reason());
         });
   }
@@ -82,6 +82,17 @@ final class Translator {
       all.add(translate(formula, scope));
     }
     return all;
+  }
+
+  /// Gives a name to the steps of some code.
+  Expr named(Formula.Named mark, Scope scope, Expr code) {
+    if (Constant.is(false, code)) {
+      return code;
+    }
+    List<Expr> items = new ArrayList<>(List.of(caches.constant(pool.label(mark.name()))));
+    items.addAll(translateAll(mark.arguments(), scope));
+    Expr event = caches.around(NamedAction.event(items));
+    return new NamedAction(mark.name(), event, !mark.isFinal(), code, primed);
   }
 
   Expr variable(int index, boolean isPrimed) {

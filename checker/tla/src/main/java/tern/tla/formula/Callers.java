@@ -47,6 +47,7 @@ public final class Callers {
       case Formula.If it ->
           Stream.concat(Stream.of(it.condition(), it.then()), Stream.ofNullable(it.otherwise()));
       case Formula.Let it -> Stream.of(it.body());
+      case Formula.Named it -> Stream.of(it.body());
       case Formula.Instance it ->
           Stream.concat(
               Stream.of(it.body()),

@@ -44,6 +44,11 @@ public sealed interface Formula {
   /// calls.
   record Instance(List<Substitution> substitutions, Formula body) implements Formula {}
 
+  /// A part of the next-state relation that may name the steps that satisfy it. The first final
+  /// name on the way to a step counts, or else the last name.
+  record Named(String name, List<Formula> arguments, boolean isFinal, Formula body)
+      implements Formula {}
+
   /// An expression that only TLC can evaluate.
   ///
   /// @param reason its cause as a noun phrase, such as `RandomElement`

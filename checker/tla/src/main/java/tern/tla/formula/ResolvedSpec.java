@@ -3,7 +3,6 @@ package tern.tla.formula;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tern.tla.wire.OperatorRole;
 
 /// The formulas of a spec that its configuration uses.
 ///
@@ -11,8 +10,7 @@ import tern.tla.wire.OperatorRole;
 /// @param names all strings and names that TLC has met while it loaded the spec, in that order,
 ///   including those of model values. The order decides what `CHOOSE` chooses.
 /// @param modelValues the names of the model values
-/// @param next the next-state relation, as a call if it has a name
-/// @param roles the role of each operator in the next-state relation, as written
+/// @param next the next-state relation, in which each step passes a [Formula.Named]
 /// @param formulas each invariant, state constraint and further requested name
 /// @param actionConstraint the conjunction of the action constraints
 /// @param properties the part of each `PROPERTY` that a single state or step decides
@@ -23,7 +21,6 @@ public record ResolvedSpec(
     List<String> modelValues,
     Formula init,
     Formula next,
-    Map<String, OperatorRole> roles,
     Map<String, Formula> formulas,
     Formula actionConstraint,
     Map<String, Safety> properties,

@@ -14,7 +14,6 @@ import tern.tla.formula.Formula.Binder;
 import tern.tla.formula.Formula.Bound;
 import tern.tla.formula.Formula.Substitution;
 import tern.tla.formula.Symbol.Definition;
-import tern.tla.wire.OperatorRole;
 
 /// Decodes the [ResolvedSpec] that a [SpecWriter] has written.
 public final class SpecReader {
@@ -36,7 +35,6 @@ public final class SpecReader {
             /* modelValues= */ in.readList(in::readString),
             /* init= */ formula(),
             /* next= */ formula(),
-            /* roles= */ map(() -> constant(OperatorRole.values())),
             /* formulas= */ map(this::formula),
             /* actionConstraint= */ formula(),
             map(() -> new ResolvedSpec.Safety(formula(), formula(), in.readBoolean())),
@@ -74,6 +72,7 @@ public final class SpecReader {
       case EXCEPT -> new Formula.Except(formula(), formulas(), formula());
       case IF -> new Formula.If(formula(), formula(), optionalFormula());
       case LET -> new Formula.Let(in.readList(() -> (Definition) symbol()), formula());
+      case NAMED -> new Formula.Named(in.readString(), formulas(), in.readBoolean(), formula());
       case INSTANCE ->
           new Formula.Instance(in.readList(() -> new Substitution(symbol(), formula())), formula());
       default -> throw new IllegalArgumentException("expected a formula, but found " + tag);

@@ -28,7 +28,6 @@ public final class SpecWriter {
     list(spec.modelValues(), out::writeString);
     formula(spec.init());
     formula(spec.next());
-    map(spec.roles(), this::constant);
     map(spec.formulas(), this::formula);
     formula(spec.actionConstraint());
     map(spec.properties(), this::safety);
@@ -98,6 +97,12 @@ public final class SpecWriter {
       case Formula.Let it -> {
         constant(Tag.LET);
         list(it.definitions(), this::symbol);
+        formula(it.body());
+      }
+      case Formula.Named it -> {
+        string(Tag.NAMED, it.name());
+        list(it.arguments(), this::formula);
+        out.writeBoolean(it.isFinal());
         formula(it.body());
       }
       case Formula.Instance it -> {

@@ -16,6 +16,7 @@ enum Tag {
   IF,
   LET,
   INSTANCE,
+  NAMED,
   FOR_TLC,
 
   /// A symbol that has been written before.

@@ -9,6 +9,9 @@ import tern.checker.value.ByteWriter;
 /// @param choices whether a chain has the values that its actions bind with `\E`
 /// @param enclosed whether a chain goes on inside `=>`, `\A`, `[A]_v` and `<<A>>_v`
 public record StepDetail(boolean helpers, boolean choices, boolean enclosed) {
+  /// The size of the largest set that counts as a parameter, and so is sent with every step.
+  public static final int MAX_SET_SIZE = 10_000;
+
   public static final StepDetail NAMES =
       new StepDetail(/* helpers= */ false, /* choices= */ false, /* enclosed= */ false);
   public static final StepDetail HELPERS =

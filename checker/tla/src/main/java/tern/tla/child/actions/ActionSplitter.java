@@ -34,8 +34,8 @@ import util.Assert.TLCRuntimeException;
 ///
 /// TLC's own splitting continues into the bodies of these actions, so TLC names a step after the
 /// innermost operator that is called. Both ways of splitting give the same successor states.
-final class ActionSplitter {
-  static final String NEXT = "Next";
+public final class ActionSplitter {
+  public static final String NEXT = "Next";
 
   private final ITool tool;
   private final List<NamedAction> actions = new ArrayList<>();
@@ -117,8 +117,7 @@ final class ActionSplitter {
   private void splitOperator(OpApplNode call, Scope scope) {
     if (!(Formulas.lookup(tool, call.getOperator(), scope.bound()) instanceof OpDefNode operator)) {
       addUnsplit(call, scope);
-    } else if (operator.getArity() == 0
-        && (isDisjunction(operator.getBody()) || isOnlyAction(operator))) {
+    } else if (splitsInside(operator)) {
       split(operator.getBody(), scope.calling(operator, call).in(operator));
     } else {
       addCall(call, scope.calling(operator, call), operator);
@@ -188,8 +187,14 @@ final class ActionSplitter {
   }
 
   /// Returns the name of a disjunct that stands directly in this operator, or in none.
-  static String name(@Nullable OpDefNode operator) {
+  public static String name(@Nullable OpDefNode operator) {
     return operator == null ? NEXT : operator.getName().toString();
+  }
+
+  /// Whether the body of an operator is split further, instead of being an action.
+  public static boolean splitsInside(OpDefNode operator) {
+    return operator.getArity() == 0
+        && (isDisjunction(operator.getBody()) || isOnlyAction(operator));
   }
 
   /// Whether the operator is a next-state relation with a single disjunct, such as `Next == Tick`.

@@ -44,9 +44,6 @@ final class Branches {
   /// The number of branches up to which it is cheapest to test each against a formula.
   private static final int MAX_TESTED_BRANCHES = 8;
 
-  /// The size of the largest set that counts as a parameter, and so is sent with every step.
-  private static final int MAX_SET_SIZE = 10_000;
-
   private final ITool tool;
   private final Piece piece;
   private final TLCState from;
@@ -117,7 +114,7 @@ final class Branches {
   static List<IValue> ifStorable(Supplier<IValue> evaluation) {
     return orNone(() -> {
       IValue value = evaluation.get();
-      if (value instanceof Enumerable set && set.size() > MAX_SET_SIZE) {
+      if (value instanceof Enumerable set && set.size() > StepDetail.MAX_SET_SIZE) {
         return List.of();
       }
       value.fingerPrint(0); // fails unless a state could hold the value

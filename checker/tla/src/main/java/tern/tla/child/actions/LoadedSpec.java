@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +16,6 @@ import tern.tla.child.values.ModelValues;
 import tern.tla.child.values.TlcEncoder;
 import tern.tla.wire.ActionSignature;
 import tern.tla.wire.Fault.Kind;
-import tern.tla.wire.OperatorRole;
 import tern.tla.wire.SpecLocation;
 import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.OpDeclNode;
@@ -81,7 +79,7 @@ public final class LoadedSpec {
     return actions;
   }
 
-  synchronized OperatorRoles.Roles roles() {
+  public synchronized OperatorRoles.Roles roles() {
     if (roles == null) {
       roles = OperatorRoles.of(tool);
     }
@@ -93,11 +91,6 @@ public final class LoadedSpec {
     return UniqueString.internTbl.toMap().values().stream()
         .filter(it -> it.getTok() < loaded.getTok())
         .toList();
-  }
-
-  /// Returns the role of each operator in the next-state relation, as the user wrote it.
-  public Map<String, OperatorRole> writtenRoles() {
-    return roles().written();
   }
 
   /// Returns TLC's processed modules. The cast is needed because `ITool` lacks this accessor in

@@ -41,7 +41,7 @@ import tlc2.util.Context;
 /// The roles are found twice. Version 1.2 saw only the calls that a relation or a group *lists*
 /// directly, and drivers and files may still use those names. The calls *as written* also include a
 /// group's members that have guards, and actions that are passed to a wrapper.
-final class OperatorRoles {
+public final class OperatorRoles {
   private static final String NEXT = "Next";
   private static final String PLUSCAL_END = "Terminating";
   private static final String LAMBDA = "LAMBDA";
@@ -104,7 +104,7 @@ final class OperatorRoles {
   /// @param written the role of each operator as written
   /// @param bodies the definition of each operator that has a role as written
   /// @param stepNames the names that steps can have as written
-  record Roles(
+  public record Roles(
       Map<String, OperatorRole> listed,
       Map<String, OperatorRole> written,
       Map<String, SemanticNode> bodies,

@@ -1,6 +1,7 @@
 package tern.tla.child.export;
 
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,6 +34,7 @@ import tlc2.value.impl.LazyValue;
 final class Expressions {
   final Literals literals;
   final Symbols symbols;
+  private final IdentityHashMap<Formula, SemanticNode> sources = new IdentityHashMap<>();
 
   Expressions(Tool tool, Literals literals) {
     this.literals = literals;
@@ -65,6 +67,19 @@ final class Expressions {
   }
 
   Formula of(SemanticNode node) {
+    Formula formula = convert(node);
+    if (!(node instanceof LabelNode)) {
+      sources.put(formula, node);
+    }
+    return formula;
+  }
+
+  /// Returns the expression from which a formula was made; null if it is only a part of one.
+  @Nullable SemanticNode sourceOf(Formula formula) {
+    return sources.get(formula);
+  }
+
+  private Formula convert(SemanticNode node) {
     return switch (node) {
       case OpApplNode call when call.getOperator().getKind() == ASTConstants.BuiltInKind ->
           builtIn(call);

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.tla.child.actions.ActionSplitter;
 import tern.tla.child.actions.Conjuncts.Conjunct;
 import tern.tla.child.actions.LoadedSpec;
 import tern.tla.child.actions.TemporalProperties;
@@ -51,7 +52,6 @@ public final class SpecExport {
         expressions.literals.modelValues(),
         init,
         next,
-        spec.writtenRoles(),
         formulas,
         actionConstraint,
         properties,
@@ -74,10 +74,9 @@ public final class SpecExport {
     if (next == null) {
       return new Formula.Truth(false);
     }
-    var named = next.getOpDef();
-    return named != null && next.pred.equals(named.getBody())
-        ? expressions.symbols.definition(named).of()
-        : expressions.of(next.pred, next.con);
+    String name = ActionSplitter.name(next.getOpDef());
+    return new StepMarks(spec, expressions)
+        .splitInside(name, name, expressions.of(next.pred, next.con));
   }
 
   private @Nullable Formula optional(String name) {

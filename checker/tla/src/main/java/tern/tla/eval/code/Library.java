@@ -158,7 +158,7 @@ public final class Library {
     return strict(ALLOCATION, fields(names, namesAndFields), sets -> Sets.functions(names, sets));
   }
 
-  private static Expr unary(int cost, Expr operand, UnaryOperator<Val> operator) {
+  static Expr unary(int cost, Expr operand, UnaryOperator<Val> operator) {
     return new Expr(cost, operand) {
       private final Expr only = parts[0];
 

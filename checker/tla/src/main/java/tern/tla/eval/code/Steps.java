@@ -15,6 +15,9 @@ public final class Steps {
   private final Caches caches;
   private final Guards guards;
 
+  /// The number of [Name] steps so far.
+  private int names;
+
   public Steps(Caches caches) {
     this.caches = caches;
     this.guards = new Guards(caches);
@@ -48,8 +51,7 @@ public final class Steps {
       case Logic.Or it -> alternatives(it.parts, then);
       case Logic.If it ->
           new Branch(caches.around(it.condition), link(it.then, then), link(it.otherwise, then));
-      case Loops.Quantifier it when it.isExists ->
-          new Exists(it.name, caches.around(it.set), link(it.body, then));
+      case Loops.Quantifier it when it.isExists -> exists(it, then);
       case Loops.Quantifier it -> new ForAll(it, then);
       case Logic.Equal it when it.left instanceof Path.Variable x && x.isPrimed() ->
           it.right instanceof Path.Variable y && !y.isPrimed() && y.index == x.index
@@ -58,7 +60,10 @@ public final class Steps {
       case Logic.In it when it.element instanceof Path.Variable x && x.isPrimed() ->
           new Pick(x.index, listed(it.set), it, then);
       case Shared.Let it -> new Bind(it.shared, link(it.body, then));
-      case NamedAction it -> new Name(it, link(it.body, then));
+      case NamedAction it -> {
+        names++;
+        yield new Name(it, link(it.body, then));
+      }
       case Subroutine.Call it when it.inlined != null -> link(it.inlined.get(), then);
       default -> guard(formula, then);
     };
@@ -77,11 +82,19 @@ public final class Steps {
   }
 
   private Step alternatives(Expr[] formulas, Step then) {
+    int before = names;
     Step[] steps = new Step[formulas.length];
     for (int i = 0; i < steps.length; i++) {
       steps[i] = link(formulas[i], then);
     }
-    return new Alternatives(steps);
+    return new Alternatives(steps, /* hasNames= */ names > before);
+  }
+
+  private Step exists(Loops.Quantifier quantifier, Step then) {
+    int before = names;
+    Step body = link(quantifier.body, then);
+    return new Exists(
+        quantifier.name, caches.around(quantifier.set), body, /* hasNames= */ names > before);
   }
 
   /// Assigns a variable for the duration of `then`.
@@ -141,7 +154,11 @@ public final class Steps {
   private static final class Alternatives extends Step {
     private final Step[] steps;
 
-    Alternatives(Step[] steps) {
+    /// Whether the alternatives may give different names to the same successor.
+    private final boolean hasNames;
+
+    Alternatives(Step[] steps, boolean hasNames) {
+      this.hasNames = hasNames;
       this.steps = steps;
     }
 
@@ -153,7 +170,9 @@ public final class Steps {
         return true;
       }
       boolean isFound = false;
-      for (int i = 0; i < steps.length && !(isFound && env.frame.needsOnlyTruth()); i++) {
+      for (int i = 0;
+          i < steps.length && !(isFound && !hasNames && env.frame.needsOnlyTruth());
+          i++) {
         isFound |= steps[i].run(env);
       }
       return isFound;
@@ -181,8 +200,10 @@ public final class Steps {
     private final Path.Local name;
     private final Expr set;
     private final Step then;
+    private final boolean hasNames;
 
-    Exists(Path.Local name, Expr set, Step then) {
+    Exists(Path.Local name, Expr set, Step then, boolean hasNames) {
+      this.hasNames = hasNames;
       this.name = name;
       this.set = set;
       this.then = then;
@@ -197,7 +218,9 @@ public final class Steps {
         return true;
       }
       boolean isFound = false;
-      for (int i = 0; i < elements.size() && !(isFound && env.frame.needsOnlyTruth()); i++) {
+      for (int i = 0;
+          i < elements.size() && !(isFound && !hasNames && env.frame.needsOnlyTruth());
+          i++) {
         isFound |= runFor(elements.get(i), env);
       }
       return isFound;
