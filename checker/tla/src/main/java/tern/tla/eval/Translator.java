@@ -9,6 +9,7 @@ import tern.tla.eval.code.Constant;
 import tern.tla.eval.code.Expr;
 import tern.tla.eval.code.Failure;
 import tern.tla.eval.code.Functions;
+import tern.tla.eval.code.InNextState;
 import tern.tla.eval.code.Library;
 import tern.tla.eval.code.Logic;
 import tern.tla.eval.code.NamedAction;
@@ -16,6 +17,7 @@ import tern.tla.eval.code.Path;
 import tern.tla.eval.code.Steps;
 import tern.tla.eval.value.Atom;
 import tern.tla.eval.value.Pool;
+import tern.tla.formula.Callers;
 import tern.tla.formula.Formula;
 import tern.tla.formula.Primitive;
 import tern.tla.formula.ResolvedSpec;
@@ -35,6 +37,7 @@ final class Translator {
   private final Pool pool;
   private final List<Path.Variable> unprimed = new ArrayList<>();
   private final List<Path.Variable> primed = new ArrayList<>();
+  private final Callers enabling = new Callers(Primitive.ENABLED);
   private int expressions;
 
   Translator(ResolvedSpec spec, Pool pool) {
@@ -129,7 +132,10 @@ final class Translator {
   private Expr action(Primitive operator, List<Formula> operands, Scope scope) {
     Formula first = operands.getFirst();
     return switch (operator) {
-      case PRIME -> translate(first, scope.primed(true));
+      case PRIME ->
+          scope.names() == null && enabling.include(first)
+              ? new InNextState(translate(first, scope), primed)
+              : translate(first, scope.primed(true));
       case UNCHANGED -> unchanged(first, scope);
       case STEP_OR_STUTTER ->
           Logic.or(List.of(translate(first, scope), unchanged(operands.getLast(), scope)));
