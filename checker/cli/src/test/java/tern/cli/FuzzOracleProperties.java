@@ -36,7 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// states, invariants, assertions, constraints and settings of `CHECK_DEADLOCK`.
 @Tag("exhaustive")
 class FuzzOracleProperties {
-  /// The walks inside TLC's process take the first half of these steps, and ordinary walks follow.
+  /// The walks on the evaluator take the first half of these steps, and ordinary walks follow.
   private static final int EVENTS = 4_000;
 
   @Data
@@ -47,7 +47,7 @@ class FuzzOracleProperties {
   @Property
   @FromData("seeds")
   @Sharded(2)
-  void walksInsideTlcFindTheViolationsAndActionsThatExploreFinds(@ForAll long seed)
+  void walksOnTheEvaluatorFindTheViolationsAndActionsThatExploreFinds(@ForAll long seed)
       throws IOException {
     var machine = Machine.of(seed);
     var random = new SplittableRandom(~seed);
@@ -71,7 +71,7 @@ class FuzzOracleProperties {
         assertTrue(violation.path("event").asInt() <= EVENTS / 2, context);
       }
       if (violations(explored).isEmpty()) {
-        assertEquals(actions(explored), actionsInsideTlc(module, seed), context);
+        assertEquals(actions(explored), actionsOfWalks(module, seed), context);
       }
     }
   }
@@ -117,7 +117,7 @@ class FuzzOracleProperties {
         .collect(toSet());
   }
 
-  private static Set<String> actionsInsideTlc(Path module, long seed) {
+  private static Set<String> actionsOfWalks(Path module, long seed) {
     try (var spec = SpecEvaluator.of(module, null, List.of(), TlcJar.bundled())) {
       var binding = new SpecBinding("Root", spec, new TreeMap<>(), List.of());
       var subject =

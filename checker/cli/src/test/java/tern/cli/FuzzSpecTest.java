@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Tests the walks that `tern fuzz FILE.tla` takes inside TLC's process. In a run of up to 20,000
+/// Tests the walks that `tern fuzz FILE.tla` takes on the evaluator. In a run of up to 20,000
 /// steps, they take the first half.
 final class FuzzSpecTest {
   private static final String SPEC =
@@ -48,8 +48,8 @@ final class FuzzSpecTest {
       Grow == done' = done + 100 /\\ UNCHANGED spent
       Bounded == done < 400 \\/ spent < 45
       Retry == done' = (IF RandomElement(1..2) = 1 THEN done + 1 ELSE 0) /\\ spent' = 1 - spent
-      Pay(n) == TLCSet(0, TLCGet(0) + 1) /\\ (TLCGet(0) > 100000 => <<>>[1]) /\\ done' = done + 1 /\\ spent' = n
-      WideCounted == \\E n \\in 1..2000 : Pay(n)
+      Pay(n) == done' = done + 1 /\\ spent' = n
+      Wide == \\E n \\in 1..2000 : Pay(n)
       ====
       """;
 
@@ -186,8 +186,10 @@ final class FuzzSpecTest {
   @Test
   @Tag("exhaustive")
   void anOrdinaryWalkEndsEarlyIfStatesHaveManySteps() throws IOException {
-    var counted = "INIT CountFromZero NEXT WideCounted";
-    assertEquals(4000, json(0, counted, "--events 4000 --threads 1").path("events").asInt());
+    var passed = json(0, "INIT Init NEXT Wide", "--events 4000 --threads 1");
+    assertEquals(4000, passed.path("events").asInt());
+    int novel = passed.path("corpus").asInt(); // at most two for each step of an ordinary walk
+    assertTrue(novel > 0 && novel <= 10, passed.toString());
   }
 
   @Test
@@ -207,8 +209,10 @@ final class FuzzSpecTest {
   @Test
   @Tag("exhaustive")
   void aFalseAssertDoesNotHideAnErrorOfEvaluation() throws IOException {
-    var outcome = fuzz(2, "INIT Init NEXT Mistaken", "--events 4000");
-    assertTrue(outcome.err().matches("(?s).*Work.tla:11:.*, after .*"), outcome.toString());
+    var outcome = fuzz(1, "INIT Init NEXT Mistaken", "--events 4000");
+    assertTrue(
+        outcome.out().matches("(?s).*early.*an error: Work.tla:11:.*, after .*"),
+        outcome.toString());
   }
 
   @Test

@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -40,7 +39,6 @@ import tern.tla.tlc.NamedStep;
 import tern.tla.tlc.TlcException;
 import tern.tla.trace.Fields;
 import tern.tla.trace.NamedCall;
-import tern.tla.wire.WalkRequest;
 
 /// A TLA+ spec as a protocol, with the invariants and constraints of its configuration. Tern's own
 /// evaluator answers if there is a [NumberedSpec], and otherwise TLC.
@@ -59,8 +57,6 @@ public final class SpecMachine
 
   private static final int STARTS_PER_REQUEST = 256;
 
-  private static final AtomicInteger SERIES_IDS = new AtomicInteger();
-
   private final SpecEvaluator spec;
   private final SpecErrors errors;
   private final TlcAnswers tlc;
@@ -75,6 +71,7 @@ public final class SpecMachine
   private final SpecPredicates predicates;
   private final SpecSafety safety;
   private final List<SpecState> starts;
+  private final WalkedStates walked = new WalkedStates();
 
   /// Starts TLC, and translates the spec if TLC is the bundled one.
   public SpecMachine(SpecEvaluator spec) {
@@ -188,7 +185,18 @@ public final class SpecMachine
   /// invariant.
   @Override
   public List<Step<SpecState, NamedCall>> steps(SpecState state) {
-    return answers.steps(state);
+    var steps = answers.steps(state);
+    if (searched != null) {
+      walked.add(state);
+      steps.forEach(it -> walked.addSource(action(it.event()), state));
+    }
+    return steps;
+  }
+
+  /// Returns a sample of the states that random walks have expanded with Tern's evaluator: all if
+  /// there are at most 1,000, and a state with a step of each action that they have taken.
+  public List<SpecState> walkedStates() {
+    return walked.states();
   }
 
   @Override
@@ -222,9 +230,9 @@ public final class SpecMachine
   }
 
   @Override
-  public boolean checks(String property) {
-    return Stream.concat(properties().stream(), safety.properties().stream())
-        .anyMatch(it -> it.name().equals(property));
+  public boolean checks(List<String> names) {
+    var own = Stream.concat(properties().stream(), safety.properties().stream());
+    return searched != null && own.map(Property::name).toList().containsAll(names);
   }
 
   @Override
@@ -254,25 +262,14 @@ public final class SpecMachine
 
   @Override
   public Series<SpecState> walks(long seed, int length, List<String> properties) {
-    var series =
-        new WalkRequest(
-            SERIES_IDS.incrementAndGet(),
+    var settings =
+        new SpecWalks.Settings(
             seed,
             starts.size() > 1 ? length - 1 : length, // the choice of a start is a step too
             spec.invariants().stream().filter(properties::contains).toList(),
             spec.safetyProperties().stream().filter(properties::contains).toList(),
             properties.contains("NoDeadlock"));
-    return new Series<>() {
-      @Override
-      public Batch<SpecState> take(int steps, Set<String> known) {
-        return ask(() -> spec.service().walk(series, steps, known));
-      }
-
-      @Override
-      public List<SpecState> longest() {
-        return ask(() -> spec.service().longestWalk(series));
-      }
-    };
+    return new SpecWalks(numbered().orElseThrow().renewed(), starts, settings, walked);
   }
 
   /// Returns the number of steps that one phase of shrinking may list, which takes a few seconds.

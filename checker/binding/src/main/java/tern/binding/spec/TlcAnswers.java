@@ -86,6 +86,11 @@ final class TlcAnswers implements SpecAnswers {
     return errors.evaluate(state, () -> takeSteps(state), () -> stepsOfOtherActions(state));
   }
 
+  /// Returns the steps of a state as [#allSteps] does, but random operators obey this seed.
+  List<NamedStep> drawSteps(SpecState state, long seed) {
+    return ask(() -> spec.service().drawSteps(state.variables(), seed));
+  }
+
   /// Removes the steps of a state from [#prefetched] to free the memory, or asks TLC if they are
   /// not there.
   private List<NamedStep> takeSteps(SpecState state) {

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// A `NodeSystem` that takes random walks much faster than it lists steps, such as one whose steps
-/// another process evaluates.
+/// A `NodeSystem` that takes random walks much faster than it lists steps, such as a spec, which
+/// need not evaluate the actions that a walk does not try.
 ///
 /// @param <S> a state
 public interface SelfWalking<S> {
-  /// Whether the system's walks check the property with this name.
-  boolean checks(String property);
+  /// Whether the system has walks that check all properties with these names.
+  boolean checks(List<String> properties);
 
   /// Returns an element for each initial state, lazily. It is that state if the state violates the
   /// invariants in a new way, or fails to evaluate them. This is much faster than visiting each.
@@ -37,11 +37,11 @@ public interface SelfWalking<S> {
   ///
   /// @param walks the number of walks that have begun
   /// @param cutOff the number of walks that have reached their maximum length with a step enabled
-  /// @param actions the actions that the series has taken for the first time, and perhaps others
+  /// @param actions the actions that the series has taken so far
   /// @param suspect the states of the walk that has met a violation or an error, or none
   /// @param cause the name of the property or failure that this walk has met; empty for an error
-  /// @param isRepetitive whether the walks keep returning to so few states that a cache of their
-  ///   steps is faster. The batch ends with the step that shows this.
+  /// @param isRepetitive whether the walks keep returning to so few slow states that a cache of
+  ///   their steps is faster. The batch ends with the step that shows this.
   record Batch<T>(
       int steps,
       int walks,

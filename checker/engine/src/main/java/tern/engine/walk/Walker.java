@@ -271,8 +271,7 @@ public final class Walker<S, N, M, E> implements Subject {
 
   /// Returns the system's own random walks, or null unless it has some that check every property.
   public @Nullable SelfWalking<?> ownWalks() {
-    return transitions().system instanceof SelfWalking<?> system
-            && properties().stream().allMatch(system::checks)
+    return transitions().system instanceof SelfWalking<?> system && system.checks(properties())
         ? system
         : null;
   }

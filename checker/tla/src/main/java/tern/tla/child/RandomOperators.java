@@ -20,11 +20,11 @@ final class RandomOperators {
     this.occurInSteps = NAMES.stream().flatMap(tree::usesOfNative).findAny().isPresent();
   }
 
-  /// Makes this thread's next results depend only on `state`. The state then has the same steps
-  /// each time, so that a trace can be drawn and replayed.
-  void seedWith(TLCState state) {
+  /// Makes this thread's next results depend only on `state` and `seed`. With one seed, the state
+  /// then has the same steps each time, so that a trace can be drawn and replayed.
+  void seedWith(TLCState state, long seed) {
     if (occurInSteps) {
-      RandomEnumerableValues.get().setSeed(state.fingerPrint());
+      RandomEnumerableValues.get().setSeed(state.fingerPrint() ^ seed);
     }
   }
 }

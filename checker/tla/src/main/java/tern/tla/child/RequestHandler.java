@@ -32,8 +32,6 @@ import tern.tla.child.tree.TlcErrors;
 import tern.tla.child.values.OmittedValues;
 import tern.tla.child.values.TlcDecoder;
 import tern.tla.child.values.TlcEncoder;
-import tern.tla.child.walk.WalkPrefix;
-import tern.tla.child.walk.WalkSeries;
 import tern.tla.formula.SpecWriter;
 import tern.tla.wire.Condition;
 import tern.tla.wire.ExportRequest;
@@ -42,7 +40,6 @@ import tern.tla.wire.Fault.Kind;
 import tern.tla.wire.ReplyKind;
 import tern.tla.wire.RequestKind;
 import tern.tla.wire.StepDetail;
-import tern.tla.wire.WalkRequest;
 import tla2sany.semantic.OpDefNode;
 import tlc2.output.EC;
 import tlc2.tool.ITool;
@@ -62,7 +59,6 @@ final class RequestHandler {
   private LoadedSpec spec;
   private final Map<StepDetail, InnerActions> innerActions = new HashMap<>();
   private final Map<String, List<String>> unsafeOverrides = new HashMap<>();
-  private final Map<WalkRequest, WalkSeries> walks = new HashMap<>();
   private final Map<List<String>, TemporalProperties> properties = new HashMap<>();
   private @Nullable ConstantValues constants;
 
@@ -76,14 +72,9 @@ final class RequestHandler {
     switch (kind) {
       case RequestKind.INITIAL -> writeInitialStates(out);
       case RequestKind.EXPAND ->
-          forEachState(request, out, (index, state) -> expand(index, state, out));
+          forEachState(request, /* seed= */ 0, out, (index, state) -> expand(index, state, out));
       case RequestKind.EXPAND_DETAILED -> expandDetailed(request, out);
       case RequestKind.EXPAND_ACTION -> expandAction(request, out);
-      case RequestKind.WALK -> walk(request, out);
-      case RequestKind.LONGEST_WALK -> {
-        encoder.begin(out);
-        writeStates(series(request).longest(), out);
-      }
       case RequestKind.CHECK_STEP -> checkStep(request, out);
       case RequestKind.SHAPES -> properties(request).writeShapes(out);
       case RequestKind.PREMISES -> writePremises(request, out);
@@ -144,10 +135,10 @@ final class RequestHandler {
     void handle(int stateIndex, TLCState state);
   }
 
-  private void forEachState(ByteReader request, ByteWriter out, StateHandler handler) {
+  private void forEachState(ByteReader request, long seed, ByteWriter out, StateHandler handler) {
     List<TLCState> states = readStatesAndBeginReply(request, out);
     for (int i = 0; i < states.size(); i++) {
-      randomOperators.seedWith(states.get(i));
+      randomOperators.seedWith(states.get(i), seed);
       handler.handle(i, states.get(i));
     }
   }
@@ -163,41 +154,6 @@ final class RequestHandler {
         wholeSteps(0, action, state).stream().flatMap(it -> it.successors().stream()).toList();
     out.writeCount(successors.size());
     successors.forEach(next -> writeSuccessor(0, action, next));
-  }
-
-  /// Returns the series of walks that a request names, and begins it if it is new.
-  private WalkSeries series(ByteReader request) {
-    InnerActions inner = innerActions(StepDetail.NAMES);
-    return walks.computeIfAbsent(
-        WalkRequest.read(request),
-        it -> new WalkSeries(spec, inner, guarded(NO_STATE, ITool::getInitStates), it));
-  }
-
-  private void walk(ByteReader request, ByteWriter out) {
-    InnerActions inner = innerActions(StepDetail.NAMES);
-    var batch =
-        series(request)
-            .take(request.readCount(), Set.copyOf(request.readList(request::readString)));
-    encoder.begin(out);
-    out.writeCount(batch.steps);
-    out.writeCount(batch.walks);
-    out.writeCount(batch.cutOff);
-    out.writeCount(batch.samples.size());
-    for (Steps sample : batch.samples) {
-      spec.write(sample.from(), encoder);
-      Function<NamedAction, List<Steps>> only =
-          action -> action.equals(sample.piece().outer()) ? List.of(sample) : List.of();
-      writeDetails(NO_STATE, writeSuccessors(NO_STATE, only, out), inner, out);
-    }
-    writeStates(batch.suspect, out);
-    out.writeString(batch.cause);
-    out.writeBoolean(batch.isRepetitive);
-  }
-
-  private void writeStates(@Nullable WalkPrefix walk, ByteWriter out) {
-    List<WalkPrefix> prefixes = walk == null ? List.of() : walk.prefixes();
-    out.writeCount(prefixes.size());
-    prefixes.forEach(it -> spec.write(it.state, encoder));
   }
 
   private InnerActions innerActions(StepDetail detail) {
@@ -231,6 +187,7 @@ final class RequestHandler {
     InnerActions inner = innerActions(detail);
     forEachState(
         request,
+        /* seed= */ request.readNumber(),
         out,
         (index, state) -> {
           Function<NamedAction, List<Steps>> all =
@@ -267,8 +224,7 @@ final class RequestHandler {
   private List<Steps> pieceSteps(
       int stateIndex, NamedAction action, TLCState state, InnerActions inner) {
     try {
-      return steps(
-          tool, PieceSplitter.split(tool, inner, action, state, /* isOptional= */ false), state);
+      return steps(tool, PieceSplitter.split(tool, inner, action, state), state);
     } catch (RuntimeException | StackOverflowError | LinkageError ignored) {
       // Either this TLC cannot evaluate a piece, or the whole action fails with a better message.
       return wholeSteps(stateIndex, action, state);

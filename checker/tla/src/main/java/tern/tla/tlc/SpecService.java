@@ -20,12 +20,10 @@ import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
-import tern.checker.value.SpecState;
 import tern.checker.value.Value;
 import tern.checker.value.ValueDecoder;
 import tern.checker.value.ValueEncoder;
 import tern.engine.Internal;
-import tern.engine.system.SelfWalking;
 import tern.engine.usercode.OptionalWork;
 import tern.tla.formula.ResolvedSpec;
 import tern.tla.formula.SpecReader;
@@ -37,7 +35,6 @@ import tern.tla.wire.PropertyShape;
 import tern.tla.wire.ReplyKind;
 import tern.tla.wire.RequestKind;
 import tern.tla.wire.StepDetail;
-import tern.tla.wire.WalkRequest;
 
 /// Evaluates a spec on request: its initial states, the steps that it allows from a state, and the
 /// values of its constants.
@@ -243,46 +240,6 @@ public final class SpecService implements AutoCloseable {
     return namer().signatures();
   }
 
-  /// Has the child take the next steps of a series of random walks, as described for
-  /// [SelfWalking.Series#take]. The service must have one thread.
-  @Internal
-  public SelfWalking.Batch<SpecState> walk(WalkRequest series, int steps, Set<String> known) {
-    ByteWriter request = new ByteWriter();
-    series.write(request);
-    request.writeCount(steps);
-    request.writeCount(known.size());
-    known.forEach(request::writeString);
-    var reply = connection.ask(RequestKind.WALK, List.of(), request);
-    return new Answer<>(reply, this::readBatch).await();
-  }
-
-  private SelfWalking.Batch<SpecState> readBatch(ByteReader in) {
-    ValueDecoder states = new ValueDecoder(in);
-    Supplier<List<NamedStep>> sample =
-        () -> namer().name(states.read(), signature.readDetailedSteps(in, states));
-    return new SelfWalking.Batch<>(
-        /* steps= */ in.readCount(),
-        /* walks= */ in.readCount(),
-        /* cutOff= */ in.readCount(),
-        in.readList(sample).stream().flatMap(List::stream).map(it -> it.action().name()).toList(),
-        /* suspect= */ readWalk(in, states),
-        /* cause= */ in.readString(),
-        /* isRepetitive= */ in.readBoolean());
-  }
-
-  /// Returns the states of the longest walk of a series.
-  @Internal
-  public List<SpecState> longestWalk(WalkRequest series) {
-    ByteWriter request = new ByteWriter();
-    series.write(request);
-    var reply = connection.ask(RequestKind.LONGEST_WALK, List.of(), request);
-    return new Answer<>(reply, it -> readWalk(it, new ValueDecoder(it))).await();
-  }
-
-  private static List<SpecState> readWalk(ByteReader in, ValueDecoder states) {
-    return in.readList(() -> new SpecState(states.read()));
-  }
-
   /// Returns all initial states.
   public List<Value> initialStates() {
     return new Answer<>(
@@ -457,12 +414,14 @@ public final class SpecService implements AutoCloseable {
   /// of the constraints.
   @Internal
   public Answer<List<List<SpecStep>>> submitDetailed(List<Value> states) {
-    return submitDetailed(states, StepDetail.HELPERS);
+    return submitDetailed(states, StepDetail.HELPERS, /* seed= */ 0);
   }
 
-  private Answer<List<List<SpecStep>>> submitDetailed(List<Value> states, StepDetail detail) {
+  private Answer<List<List<SpecStep>>> submitDetailed(
+      List<Value> states, StepDetail detail, long seed) {
     ByteWriter request = new ByteWriter();
     detail.write(request);
+    request.writeNumber(seed);
     return askForEach(RequestKind.EXPAND_DETAILED, request, states, signature::readDetailedSteps);
   }
 
@@ -482,7 +441,18 @@ public final class SpecService implements AutoCloseable {
   /// Returns each way in which the spec takes a step from each of these states, in this detail.
   @Internal
   public List<List<NamedStep>> namedSteps(List<Value> states, StepDetail detail) {
-    var answer = submitDetailed(states, detail);
+    return namedSteps(states, detail, /* seed= */ 0);
+  }
+
+  /// Returns the [#namedStepsWithoutHelpers] of a state, in which operators such as `RandomElement`
+  /// have other results for each seed.
+  @Internal
+  public List<NamedStep> drawSteps(Value state, long seed) {
+    return namedSteps(List.of(state), StepDetail.NAMES, seed).getFirst();
+  }
+
+  private List<List<NamedStep>> namedSteps(List<Value> states, StepDetail detail, long seed) {
+    var answer = submitDetailed(states, detail, seed);
     var from = states.iterator();
     return answer.await().stream().map(steps -> namer().name(from.next(), steps)).toList();
   }

@@ -22,7 +22,7 @@ public final class RequestKind {
   public static final int EVALUATE = 5;
 
   /// Like [#EXPAND], but also requests the actions that each step calls, and whether the
-  /// constraints admit it. A [StepDetail] follows the request's number.
+  /// constraints admit it. A [StepDetail] and a random seed follow the request's number.
   public static final int EXPAND_DETAILED = 6;
 
   /// Requests the spec's operators and actions. Contains the request's number.
@@ -47,13 +47,6 @@ public final class RequestKind {
   /// Requests the value of an operator in a state that may have [Placeholder]s. Contains the
   /// request's number, the name, the modules whose [Condition]s are wanted, and the state.
   public static final int EVALUATE_PARTIAL = 13;
-
-  /// Requests the next steps of a series of random walks. Contains the request's number, the
-  /// [WalkRequest], the number of steps, and the causes at which the walks must not stop.
-  public static final int WALK = 14;
-
-  /// Requests the longest walk of a series. Contains the request's number and the [WalkRequest].
-  public static final int LONGEST_WALK = 15;
 
   /// Requests a line about the part of an invariant that is false in a state. Contains the
   /// request's number, the name, and a list of one state.

@@ -75,16 +75,6 @@ public final class InnerActions {
     return chains.isEmpty() ? action : chains.getFirst().mainCall();
   }
 
-  /// Returns the names of the calls on which the name of a step depends.
-  public List<String> callNames(Steps step) {
-    List<String> names = new ArrayList<>();
-    step.piece().running().forEach(call -> names.add(call.writtenName()));
-    if (needsSearch(step.piece())) {
-      chains(step).getFirst().forEach(chain -> chain.calls().forEach(it -> names.add(it.name())));
-    }
-    return names;
-  }
-
   /// Returns the chains of each successor.
   private List<List<Chain>> chains(Steps steps) {
     Piece piece = steps.piece();
@@ -113,7 +103,7 @@ public final class InnerActions {
   }
 
   /// Whether the chains of a piece may go on with calls or choices inside its formula.
-  public boolean needsSearch(Piece piece) {
+  boolean needsSearch(Piece piece) {
     return needsSearch(piece, piece.formula());
   }
 

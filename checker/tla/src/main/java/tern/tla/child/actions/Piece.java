@@ -36,11 +36,6 @@ public record Piece(
     return new Piece(outer, body, binding, path.choosing(exists, binding, running()), frame);
   }
 
-  /// Returns the name of the innermost call.
-  public String name() {
-    return path.calls().isEmpty() ? outer.name() : path.calls().getLast().name();
-  }
-
   /// Returns the calls that contain this piece, beginning with the next-state relation.
   List<Call> running() {
     var calls = new ArrayList<>(outer.origin().calls());

@@ -1,7 +1,6 @@
 package tern.tla.child.actions;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -29,23 +28,18 @@ public final class PieceSplitter {
   private final ITool tool;
   private final InnerActions inner;
   private final TLCState from;
-  private final boolean isOptional;
   private final List<Piece> pieces = new ArrayList<>();
 
-  private PieceSplitter(ITool tool, InnerActions inner, TLCState from, boolean isOptional) {
+  private PieceSplitter(ITool tool, InnerActions inner, TLCState from) {
     this.tool = tool;
     this.inner = inner;
     this.from = from;
-    this.isOptional = isOptional;
   }
 
   /// Splits an action.
-  ///
-  /// @param isOptional whether to leave a conjunct whole if an earlier action may be its guard. Its
-  ///   set of choices may be huge in just the states that the guard excludes.
   public static List<Piece> split(
-      ITool tool, InnerActions inner, NamedAction action, TLCState from, boolean isOptional) {
-    PieceSplitter splitter = new PieceSplitter(tool, inner, from, isOptional);
+      ITool tool, InnerActions inner, NamedAction action, TLCState from) {
+    PieceSplitter splitter = new PieceSplitter(tool, inner, from);
     splitter.split(Piece.whole(action));
     return splitter.pieces;
   }
@@ -137,9 +131,7 @@ public final class PieceSplitter {
         IntStream.range(0, conjuncts.length)
             .filter(i -> inner.needsSearch(piece, conjuncts[i]))
             .toArray();
-    if (calling.length != 1
-        || (isOptional
-            && Arrays.stream(conjuncts, 0, calling[0]).anyMatch(PieceSplitter::mayGuard))) {
+    if (calling.length != 1) {
       pieces.add(piece);
       return;
     }
@@ -151,15 +143,6 @@ public final class PieceSplitter {
       pieces.subList(before, pieces.size()).clear();
       pieces.add(piece);
     }
-  }
-
-  /// Whether a conjunct is an action that may be false, unlike `x' = e` or `UNCHANGED x`.
-  private static boolean mayGuard(SemanticNode conjunct) {
-    int opcode =
-        conjunct instanceof OpApplNode call ? SpecTree.opcode(call) : SpecTree.NOT_BUILT_IN;
-    return Formulas.isAction(conjunct)
-        && opcode != ToolGlobals.OPCODE_eq
-        && opcode != ToolGlobals.OPCODE_unchanged;
   }
 
   private void splitConjunct(Piece piece, OpApplNode call, int index) {

@@ -99,7 +99,7 @@ public final class SpecTree {
   }
 
   /// Returns the applications of an operator that TLC implements in Java.
-  public Stream<OpApplNode> callsOfNative(String name) {
+  private Stream<OpApplNode> callsOfNative(String name) {
     return callsOf(NOT_BUILT_IN).filter(call -> nativeName(call).filter(name::equals).isPresent());
   }
 

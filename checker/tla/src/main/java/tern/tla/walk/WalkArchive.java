@@ -1,15 +1,16 @@
-package tern.tla.child.walk;
+package tern.tla.walk;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps the shortest walk for each combination of actions, so that later walks can go on from the
 /// rare combinations. A bug often needs several actions that few walks take together.
-final class WalkArchive {
+public final class WalkArchive {
   /// The number of combinations at which the archive starts afresh, which bounds its memory.
   private static final int MAX_ENTRIES = 4_000;
 
@@ -38,19 +39,19 @@ final class WalkArchive {
     }
   }
 
-  WalkArchive(int maxCount) {
+  public WalkArchive(int maxCount) {
     this.maxCount = maxCount;
   }
 
   /// Makes the walk with these prefixes the current one.
-  void begin(List<WalkPrefix> prefixes) {
+  public void begin(List<WalkPrefix> prefixes) {
     counts.clear();
     combination = 0;
     prefixes.forEach(it -> count(it.action));
   }
 
   /// Records that the current walk has taken one more step.
-  void add(WalkPrefix walk) {
+  public void add(WalkPrefix walk) {
     count(walk.action);
     var entry = byCombination.get(combination);
     if (entry == null) {
@@ -74,8 +75,12 @@ final class WalkArchive {
     }
   }
 
+  public Stream<WalkPrefix> walks() {
+    return entries.stream().map(it -> it.shortest);
+  }
+
   /// Returns a walk whose combination is rare, or null if there is none yet.
-  @Nullable WalkPrefix draw(SplittableRandom random) {
+  public @Nullable WalkPrefix draw(SplittableRandom random) {
     if (entries.isEmpty()) {
       return null;
     }

@@ -1,16 +1,12 @@
-package tern.tla.child.walk;
+package tern.tla.walk;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
-import tern.tla.child.actions.Piece;
-import tlc2.value.impl.IntValue;
-import tlc2.value.impl.ModelValue;
-import tlc2.value.impl.RecordValue;
-import tlc2.value.impl.StringValue;
-import tlc2.value.impl.TupleValue;
-import tlc2.value.impl.Value;
+import tern.tla.eval.value.Atom;
+import tern.tla.eval.value.FunVal;
+import tern.tla.eval.value.Val;
 
 /// Starves or favours one argument for a part of a walk, so that a process can fall far behind the
 /// others. The argument is one of a step that the walk has just taken: a value that `\E` has bound,
@@ -35,7 +31,8 @@ final class ArgumentBias {
 
   private static final int MAX_STEPS = 256;
 
-  /// The number of pieces that one step may postpone. A bias that needs more is too slow, and ends.
+  /// The number of successors that one step may postpone. A bias that needs more is too slow, and
+  /// ends.
   private static final int MAX_POSTPONED = 40;
 
   private final SplittableRandom random;
@@ -47,11 +44,11 @@ final class ArgumentBias {
 
   /// A number, string or model value.
   ///
-  /// @param role the name to which it is bound, or its field or position
-  private record Argument(Object role, long fingerprint, boolean isModelValue) {
+  /// @param role its field or position, or its kind if it is bound by itself
+  private record Argument(String role, String text, boolean isModelValue) {
     /// Whether both name the same thing. A model value does so in every role.
     boolean matches(Argument other) {
-      return fingerprint == other.fingerprint && (isModelValue || role.equals(other.role));
+      return text.equals(other.text) && (isModelValue || role.equals(other.role));
     }
   }
 
@@ -71,21 +68,19 @@ final class ArgumentBias {
         chosen == null && random.nextInt(length < EARLY_STEPS ? EARLY_BEGIN_ODDS : BEGIN_ODDS) == 0;
   }
 
-  /// Whether the pieces of the next step must show all their arguments, which takes longer.
-  boolean needsArguments() {
-    return isBeginning || chosen != null;
-  }
-
-  /// Whether a piece has to wait for the end of the bias.
-  boolean postpones(Piece piece) {
-    boolean waits = chosen != null && opposes(piece, chosen);
+  /// Whether a step has to wait for the end of the bias.
+  ///
+  /// @param bound the elements that the step has bound with `\E`
+  /// @param call the step's name, and then its arguments
+  boolean postpones(List<Val> bound, FunVal call) {
+    boolean waits = chosen != null && opposes(arguments(bound, call), chosen);
     postponed += waits ? 1 : 0;
     return waits;
   }
 
-  private boolean opposes(Piece piece, Argument argument) {
+  private boolean opposes(List<Argument> ofStep, Argument argument) {
     boolean hasOther = false;
-    for (var it : arguments(piece)) {
+    for (var it : ofStep) {
       if (it.matches(argument)) {
         return !favours;
       }
@@ -99,12 +94,12 @@ final class ArgumentBias {
     chosen = null;
   }
 
-  /// Notes that the walk has taken a step of this piece, which may begin or end a bias.
-  void noteStep(Piece piece) {
+  /// Notes that the walk has taken this step, which may begin or end a bias.
+  void noteStep(List<Val> bound, FunVal call) {
     if (chosen != null) {
       chosen = --stepsLeft > 0 ? chosen : null;
     } else if (isBeginning) {
-      var all = arguments(piece);
+      var all = arguments(bound, call);
       var processes = all.stream().filter(Argument::isModelValue).toList(); // by convention
       var candidates = processes.isEmpty() || random.nextBoolean() ? all : processes;
       chosen = candidates.isEmpty() ? null : candidates.get(random.nextInt(candidates.size()));
@@ -114,34 +109,31 @@ final class ArgumentBias {
     }
   }
 
-  private static List<Argument> arguments(Piece piece) {
+  private static List<Argument> arguments(List<Val> bound, FunVal call) {
     var all = new ArrayList<Argument>();
-    for (var branch : List.of(piece.outer().origin(), piece.path())) {
-      for (var it : branch.choices()) {
-        add(it.name().getName(), it.binding().lookup(it.name()), all);
-      }
+    for (Val element : bound) {
+      add(element instanceof Atom atom ? atom.kind().name() : "", element, all);
     }
     if (all.isEmpty()) { // as in Step("a") \/ Step("b")
-      addElements(piece.outer().parameters(), all);
+      addParts(call, /* first= */ 1, all);
     }
     return all;
   }
 
-  private static void add(Object role, @Nullable Object value, List<Argument> all) {
-    if (value instanceof IntValue || value instanceof StringValue || value instanceof ModelValue) {
-      all.add(new Argument(role, ((Value) value).fingerPrint(0), value instanceof ModelValue));
-    } else if (value instanceof TupleValue tuple) {
-      addElements(List.of(tuple.elems), all);
-    } else if (value instanceof RecordValue record) {
-      for (int i = 0; i < record.names.length; i++) {
-        add(record.names[i], record.values[i], all);
-      }
+  private static void add(String role, Val value, List<Argument> all) {
+    if (value instanceof Atom atom && atom.kind() != Atom.Kind.BOOLEAN) {
+      all.add(new Argument(role, atom.text(), atom.kind() == Atom.Kind.MODEL_VALUE));
+    } else if (value instanceof FunVal function) {
+      addParts(function, /* first= */ 0, all);
     }
   }
 
-  private static void addElements(List<?> values, List<Argument> all) {
-    for (int i = 0; i < values.size(); i++) {
-      add(i, values.get(i), all);
+  /// Adds the items of a tuple, or the fields of a record.
+  private static void addParts(FunVal function, int first, List<Argument> all) {
+    for (int i = first; i < function.size(); i++) {
+      if (function.keys().get(i) instanceof Atom key && key.kind() != Atom.Kind.MODEL_VALUE) {
+        add(key.text(), function.result(i), all);
+      }
     }
   }
 }

@@ -1,4 +1,4 @@
-package tern.tla.tlc;
+package tern.binding.spec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -13,9 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tern.tla.wire.WalkRequest;
+import tern.tla.load.SpecEvaluator;
+import tern.tla.tlc.TlcJar;
+import tern.tla.tlc.TlcSpec;
 
-/// Tests that the walks in TLC's process let one process fall behind, however a step names it. It
+/// Tests that the walks on the evaluator let one process fall behind, however a step names it. It
 /// takes these walks alone, since the fuzzer's priorities can starve a step too.
 @Tag("exhaustive")
 final class SlowProcessTest {
@@ -61,22 +63,16 @@ final class SlowProcessTest {
   private static long hits(String next, Path directory) throws IOException {
     var module = Files.writeString(directory.resolve("Lag.tla"), SPEC);
     var spec = new TlcSpec(module, "INIT Init INVARIANT CanCatchUp NEXT " + next);
-    try (var service = SpecService.open(Specs.TLC, spec, 1)) {
-      return IntStream.rangeClosed(1, SEEDS).filter(seed -> isViolated(service, seed)).count();
+    try (var evaluator = SpecEvaluator.of(spec, TlcJar.bundled())) {
+      var machine = new SpecMachine(evaluator);
+      return IntStream.rangeClosed(1, SEEDS).filter(seed -> isViolated(machine, seed)).count();
     }
   }
 
-  private static boolean isViolated(SpecService service, int seed) {
-    var series =
-        new WalkRequest(
-            /* id= */ seed,
-            seed,
-            /* length= */ 100,
-            List.of("CanCatchUp"),
-            /* properties= */ List.of(),
-            /* checksDeadlock= */ false);
+  private static boolean isViolated(SpecMachine machine, int seed) {
+    var series = machine.walks(seed, /* length= */ 100, List.of("CanCatchUp"));
     for (int left = STEPS; left > 0; ) {
-      var batch = service.walk(series, left, Set.of());
+      var batch = series.take(left, Set.of());
       if (batch.cause().equals("CanCatchUp")) {
         return true;
       }
