@@ -3,6 +3,7 @@ package tern.binding;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import tern.binding.referee.Referee;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.engine.explore.ExploreProgress;
@@ -22,25 +23,58 @@ import tern.support.UserError;
 /// @param path a shortest path to such a state; empty if none is reachable
 /// @param states the number of states visited
 /// @param aborts whether the search has met a state in which a node has failed fatally
-public record GoalSearch<S, E>(Optional<Path<S, E>> path, long states, boolean aborts) {
+/// @param referee the referee that has accepted the result, for a TLA+ spec
+public record GoalSearch<S, E>(
+    Optional<Path<S, E>> path, long states, boolean aborts, Optional<Referee> referee) {
+  public GoalSearch(Optional<Path<S, E>> path, long states, boolean aborts) {
+    this(path, states, aborts, /* referee= */ Optional.empty());
+  }
+
   /// Searches for a state that satisfies `goal`; throws a [UserError] if a limit is reached first.
   public static <S, N, E> GoalSearch<S, E> find(
+      String name, NodeSystem<S, N, ?, E> system, Predicate<S> goal, Limits limits) {
+    return resultOf(search(name, system, goal, limits));
+  }
+
+  /// Like [#find], for a spec. Also throws if the referee does not accept the result.
+  public static GoalSearch<Object, Object> findRefereed(
+      Binding<Object, ?, Object> spec, Predicate<Object> goal, Referee referee) {
+    var graph = search(spec.name(), spec.system(), goal, spec.limits());
+    var found = resultOf(graph);
+    if (found.path.isEmpty()) {
+      referee.review(graph);
+    } else {
+      var _ = referee.confirms(/* property= */ "", found.path.get());
+    }
+    referee.requireNoFailure();
+    if (referee.doubt().isPresent()) {
+      throw new UserError("not decided: " + referee.doubt().get().text());
+    }
+    return new GoalSearch<>(found.path, found.states, found.aborts, Optional.of(referee));
+  }
+
+  private static <S, E> GoalSearch<S, E> resultOf(StateGraph<S, E> graph) {
+    return new GoalSearch<>(graph.witness(0), graph.expanded(), !graph.failures().isEmpty());
+  }
+
+  /// Returns a graph that has a state with the goal, or else is complete.
+  private static <S, N, E> StateGraph<S, E> search(
       String name, NodeSystem<S, N, ?, E> system, Predicate<S> goal, Limits limits) {
     try (var progress = new StatusLine()) {
       var question = Question.<S, N>ofState("goal", Question.Kind.REACH, goal);
       var graph =
           explorer().search(Guard.of(system), question, limits, progressLine(name, progress));
-      var path = warn(graph).witness(0);
-      if (path.isEmpty() && !graph.complete()) {
+      boolean isFound = warn(graph).verdicts().getFirst().witness().isPresent();
+      if (!isFound && !graph.complete()) {
         throw new UserError.LimitReached(
             Text.format(
                 "%s: the search reached a limit after %,d states without finding a matching state; use smaller bounds",
                 name, graph.expanded()));
       }
-      if (path.isEmpty()) {
+      if (!isFound) {
         requireNoDoubt(name, graph);
       }
-      return new GoalSearch<>(path, graph.expanded(), !graph.failures().isEmpty());
+      return graph;
     }
   }
 

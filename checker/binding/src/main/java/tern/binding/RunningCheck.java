@@ -2,11 +2,22 @@ package tern.binding;
 
 import java.util.List;
 import tern.engine.report.Paper;
+import tern.harness.Check;
 import tern.harness.Result;
 import tern.harness.Violation;
 
 /// The part of a command that accompanies a `Check`. It may check more beside the search.
 public interface RunningCheck<S, E> extends AutoCloseable {
+  /// Returns the search with any further properties that it is to check.
+  default Check<S, E> extend(Check<S, E> search) {
+    return search;
+  }
+
+  /// Whether a violation may be reported. If not, [#finish] says why.
+  default boolean confirms(Violation<S, E> violation) {
+    return true;
+  }
+
   /// Returns the report on the search's result.
   ///
   /// @param seconds the duration of the search

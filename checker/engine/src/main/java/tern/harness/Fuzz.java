@@ -15,6 +15,7 @@ import tern.engine.fuzz.CampaignSettings;
 import tern.engine.fuzz.CampaignStatistics;
 import tern.engine.fuzz.CorpusDirectory;
 import tern.engine.fuzz.RemoteBatch;
+import tern.engine.run.FuzzFinding;
 import tern.engine.run.FuzzListener;
 import tern.engine.run.FuzzOutcome;
 import tern.engine.run.FuzzPlan;
@@ -243,6 +244,14 @@ public final class Fuzz<S, E> {
   @Internal
   public Fuzz<S, E> until(Predicate<CampaignStatistics> isOver) {
     plan.isOver = isOver;
+    return this;
+  }
+
+  /// Reports only the findings that a referee accepts. The run ends at the first that it rejects,
+  /// and the [warnings][#warnedBy] must then say why.
+  @Internal
+  public Fuzz<S, E> refereedBy(Predicate<FuzzFinding<?, ?>> referee) {
+    plan.referee = referee;
     return this;
   }
 

@@ -155,7 +155,7 @@ public final class NumberedSpec {
   }
 
   /// Returns the code of a constant or a parameterless operator.
-  Code operator(String name) {
+  public Code operator(String name) {
     return operators.computeIfAbsent(name, _ -> translated.translate(formula(name)));
   }
 

@@ -30,6 +30,12 @@ public final class SpecErrors {
     }
   }
 
+  /// Notes an error that only the referee has met, and tolerates all further ones.
+  public void add(SpecState state, InvalidProtocolException error) {
+    tolerate();
+    tolerated.putIfAbsent(state, error);
+  }
+
   /// Returns the first error that has been tolerated in a state.
   public Optional<InvalidProtocolException> in(SpecState state) {
     return Optional.ofNullable(tolerated.get(state));

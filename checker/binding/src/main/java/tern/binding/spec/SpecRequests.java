@@ -14,20 +14,30 @@ public final class SpecRequests {
     try {
       return request.get();
     } catch (TlcException e) {
-      if (e.fault().kind() == Fault.Kind.ASSERTION && e.state() != null) {
+      if (isViolation(e)) {
         e.setStackTrace(new StackTraceElement[0]); // the message has the position that matters
         throw e;
       }
-      var problem = e.fault().toString().replaceFirst("\\.$", "");
-      var invalid =
-          new InvalidProtocolException(
-              problem,
-              problem.contains("TLCGet(level)")
-                  ? "Tern evaluates each state alone, so bound a variable instead, or use --max-depth"
-                  : "");
-      invalid.initCause(e);
-      throw invalid;
+      throw invalid(e);
     }
+  }
+
+  /// Whether a failure is a false `Assert` in some state.
+  public static boolean isViolation(TlcException e) {
+    return e.fault().kind() == Fault.Kind.ASSERTION && e.state() != null;
+  }
+
+  /// Returns any other failure as bad input.
+  public static InvalidProtocolException invalid(TlcException e) {
+    var problem = e.fault().toString().replaceFirst("\\.$", "");
+    var invalid =
+        new InvalidProtocolException(
+            problem,
+            problem.contains("TLCGet(level)")
+                ? "Tern evaluates each state alone, so bound a variable instead, or use --max-depth"
+                : "");
+    invalid.initCause(e);
+    return invalid;
   }
 
   /// Says what has failed, for an exception of [#ask].

@@ -19,6 +19,9 @@ import tern.tla.tlc.TlcException;
 
 /// The conjuncts of each `PROPERTY` of a spec that a single state or step decides.
 public final class SpecSafety {
+  /// The end of the name of a property that is about the initial states.
+  public static final String INITIALLY = "(initially)";
+
   private final SpecEvaluator spec;
   private final SpecAnswers answers;
   private final Supplier<Set<SpecState>> starts;
@@ -49,7 +52,7 @@ public final class SpecSafety {
             Property.everyStep(name, (from, to) -> !violatedBy(from, to).contains(name)));
         properties.add(
             Property.always(
-                name + "(initially)",
+                name + INITIALLY,
                 it -> !starts.get().contains(it) || !violatedAtStart(it).contains(name)));
       }
       if (shape.hasLiveness()) {
@@ -60,9 +63,9 @@ public final class SpecSafety {
     return properties;
   }
 
-  /// Returns a property of steps for each `PROPERTY` that a search can decide without TLC's run.
-  /// From now on, the search also takes a step that is cut off if it violates one of these.
-  public List<Property<SpecState>> whole() {
+  /// Returns a property of steps for each asked `PROPERTY` that a search can decide without TLC's
+  /// run. From now on, the search also takes a step that is cut off if it violates one of these.
+  public List<Property<SpecState>> whole(List<String> asked) {
     if (searched == null) {
       return List.of();
     }
@@ -71,6 +74,7 @@ public final class SpecSafety {
     var worker = numbered.worker();
     numbered.searchedProperties =
         IntStream.range(0, all.size())
+            .filter(it -> asked.contains(all.get(it).name()))
             .filter(it -> isForSearch(all.get(it), searched, worker))
             .boxed()
             .toList();

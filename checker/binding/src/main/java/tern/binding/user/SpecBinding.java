@@ -4,13 +4,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.binding.CommandResult;
 import tern.binding.FuzzTarget;
+import tern.binding.GoalSearch;
 import tern.binding.RunningCheck;
 import tern.binding.TraceView;
 import tern.binding.load.ClassPath;
+import tern.binding.referee.Referee;
 import tern.binding.spec.SpecMachine;
 import tern.binding.spec.SpecRequests;
 import tern.checker.conform.ComparisonOptions;
@@ -139,6 +142,13 @@ public final class SpecBinding extends UserBinding {
   @Override
   public RunningCheck<Object, Object> beginCheck(Limits limits, Skips skips) {
     return new SpecCheck(this, limits, skips);
+  }
+
+  @Override
+  public GoalSearch<Object, Object> find(Predicate<Object> goal) {
+    List<String> operators = goal instanceof UserPredicate it ? it.operators : List.of();
+    return GoalSearch.findRefereed(
+        this, goal, new Referee(machine, /* properties= */ List.of(), operators));
   }
 
   @Override

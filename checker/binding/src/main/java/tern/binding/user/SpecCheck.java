@@ -1,20 +1,29 @@
 package tern.binding.user;
 
+import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.partitioningBy;
+
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tern.binding.CommandResult;
 import tern.binding.Detail;
 import tern.binding.PropertyVerdicts;
 import tern.binding.RunningCheck;
 import tern.binding.TraceView;
+import tern.binding.referee.Referee;
 import tern.binding.report.ResultJson;
 import tern.binding.spec.IdlePremises;
 import tern.binding.spec.SpecMachine;
+import tern.checker.engine.Path;
+import tern.engine.declare.PropertyLists;
 import tern.engine.explore.Limits;
 import tern.engine.explore.Stop;
 import tern.engine.report.Paper;
@@ -24,6 +33,7 @@ import tern.engine.text.Warning;
 import tern.engine.verdict.DeclaredActions;
 import tern.engine.verdict.Judgement;
 import tern.engine.verdict.Skips;
+import tern.harness.Check;
 import tern.harness.Property;
 import tern.harness.Result;
 import tern.harness.Violation;
@@ -32,11 +42,13 @@ import tern.tla.load.ConstrainedLiveness;
 import tern.tla.load.TemporalCheck;
 import tern.tla.load.TemporalCheck.Answer;
 import tern.tla.load.TemporalCheck.Obstacle;
+import tern.tla.wire.PropertyShape;
 import tern.tla.wire.Remark;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Implements `tern explore` for a TLA+ spec. The search checks the invariants and looks for a
-/// deadlock, while TLC checks each `PROPERTY`.
+/// Implements `tern explore` for a TLA+ spec. The search checks the invariants, looks for a
+/// deadlock, and checks each `PROPERTY` that single states and steps decide. A run of TLC checks
+/// the others meanwhile. The [Referee] must accept what the search has found.
 final class SpecCheck implements RunningCheck<Object, Object> {
   private final SpecBinding binding;
   private final SpecMachine machine;
@@ -44,6 +56,13 @@ final class SpecCheck implements RunningCheck<Object, Object> {
   /// Each `PROPERTY` that is not skipped.
   private final List<String> asked;
 
+  /// Those of the [#asked] properties that the search checks.
+  private final List<Property<Object>> searchedProperties;
+
+  /// Those that neither the search nor TLC can decide under a reduction.
+  private final List<String> omitted;
+
+  private final Referee referee;
   private final TemporalCheck temporal;
   private final Duration time;
   private final long start = System.nanoTime();
@@ -57,7 +76,38 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     this.machine = binding.machine();
     this.asked = machine.spec().properties().stream().filter(it -> !skips.covers(it)).toList();
     this.time = limits.time();
-    this.temporal = new TemporalCheck(machine.spec(), asked, time);
+    @SuppressWarnings("unchecked") // the binding's states are those of the spec
+    var whole = (List<Property<Object>>) (List<?>) machine.safety().whole(asked);
+    this.searchedProperties = whole;
+    var names = PropertyLists.names(whole);
+    this.omitted = machine.isReduced() ? beyondSteps() : List.of();
+    this.referee = new Referee(machine, names, /* operators= */ List.of());
+    var others = asked.stream().filter(it -> !names.contains(it) && !omitted.contains(it));
+    this.temporal = new TemporalCheck(machine.spec(), others.toList(), time);
+  }
+
+  /// Returns the asked properties that single states and steps do not decide.
+  private List<String> beyondSteps() {
+    return machine.spec().shapes().stream()
+        .filter(it -> it.hasLiveness() || it.hasOtherSafety())
+        .map(PropertyShape::name)
+        .filter(asked::contains)
+        .toList();
+  }
+
+  @Override
+  public Check<Object, Object> extend(Check<Object, Object> search) {
+    return search.check(searchedProperties);
+  }
+
+  @Override
+  public boolean confirms(Violation<Object, Object> violation) {
+    return isOfTlc(violation) || referee.confirms(violation.property(), violation.path());
+  }
+
+  private boolean isOfTlc(Violation<Object, Object> violation) {
+    var ofTlc = counterexamples.get(violation.property());
+    return ofTlc != null && ofTlc.violation().equals(violation);
   }
 
   @Override
@@ -79,16 +129,28 @@ final class SpecCheck implements RunningCheck<Object, Object> {
 
   @Override
   public CommandResult finish(Result<Object, Object> searched, double seconds) {
-    if (searched.failure().isPresent()) {
-      return afterError(searched, searched.failure().get());
-    }
     var graph = searched.graph();
+    var confirmed = confirmed(searched);
+    if (searched.failure().isPresent()) {
+      var failure = searched.failure().get();
+      var beside = FailedSearch.violationsBeside(binding, graph, failure.state());
+      return afterError(
+          confirmed, beside, failure.error(), Optional.of(graph.path(failure.state())));
+    }
+    if (graph.complete() && (searched.violations().isEmpty() || hasHoldingProperty(searched))) {
+      referee.review(graph);
+    }
+    if (referee.failure().orElse(null) instanceof Referee.Failure(var error, var path)) {
+      var doubt = Warning.unfinished(binding.name() + ": " + error.getMessage());
+      return afterError(
+          confirmed.with(confirmed.decisions(), List.of(doubt)), List.of(), error, path);
+    }
     if (graph.stopped().equals(Optional.of(Stop.VIOLATION))) {
       temporal.close();
     }
     long maxStates = graph.complete() ? Long.MAX_VALUE : graph.size();
     var answers = temporal.await(maxStates);
-    var result = merge(searched, answers, /* beside= */ List.of());
+    var result = merge(confirmed, answers, /* beside= */ List.of());
     if (result.holds() && !asked.isEmpty()) {
       result =
           result.with(
@@ -97,32 +159,59 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     }
     var leftOut = binding.leftOutParts();
     List<String> unused = result.holds() ? leftOut.unusedFormulas() : List.of();
-    var advice = result.advice(LimitAdvice.Caller.COMMAND, leftOut.reductions());
+    List<String> reductions = machine.isReduced() ? List.of() : leftOut.reductions();
+    var advice = result.advice(LimitAdvice.Caller.COMMAND, reductions);
     var verdicts = new PropertyVerdicts<>(binding, result, this::view, advice);
-    return new Verdicts(verdicts, answers, unused);
+    return new Verdicts(verdicts, asked, referee, unused);
   }
 
-  private CommandResult afterError(Result<Object, Object> searched, Result.Failure failure) {
+  /// Returns a result in which each violation that TLC does not confirm is undecided.
+  private Result<Object, Object> confirmed(Result<Object, Object> searched) {
+    var all = searched.decisions();
+    var violations = all.violations().stream().collect(partitioningBy(this::confirms));
+    var doubtful = requireNonNull(violations.get(false)).stream().map(Violation::property);
+    var undecided = Stream.concat(all.undecided().stream(), doubtful).toList();
+    return searched.with(
+        new Decisions<>(
+            all.checked(),
+            all.unchecked(),
+            all.count(),
+            requireNonNull(violations.get(true)),
+            undecided),
+        List.of());
+  }
+
+  private static boolean hasHoldingProperty(Result<Object, Object> result) {
+    var violated = result.violations().stream().map(Violation::property).toList();
+    return result.decisions().checked().stream()
+        .anyMatch(it -> !violated.contains(it.name()) && !result.undecided().contains(it.name()));
+  }
+
+  /// Returns the result of a search with an error of evaluation.
+  ///
+  /// @param path the steps to the state that has the error
+  private CommandResult afterError(
+      Result<Object, Object> searched,
+      List<Violation<Object, Object>> beside,
+      RuntimeException error,
+      Optional<Path<Object, Object>> path) {
     temporal.close();
     var answers = new LinkedHashMap<String, Answer>();
     var undecided = new Answer.Undecided("the search has ended with an error", Obstacle.LIMIT);
-    for (var name : asked) {
+    for (var name : temporal.properties()) {
       answers.put(
           name, temporal.answers().get(name) instanceof Answer.Violated it ? it : undecided);
     }
-    var graph = searched.graph();
-    var beside = FailedSearch.violationsBeside(binding, graph, failure.state());
-    var result = merge(searched, answers, beside);
+    var result = merge(searched, answers, beside.stream().filter(this::confirms).toList());
     return new FailedSearch(
         new PropertyVerdicts<>(binding, result, this::view, /* advice= */ Optional.empty()),
-        binding.viewOfError(graph.path(failure.state())).orElseThrow(failure::error),
-        failure.error());
+        path.flatMap(binding::viewOfError).orElseThrow(() -> error),
+        error);
   }
 
   private TraceView view(Violation<Object, Object> violation) {
-    var ofTlc = counterexamples.get(violation.property());
-    return ofTlc != null && ofTlc.violation().equals(violation)
-        ? ofTlc.view()
+    return isOfTlc(violation)
+        ? requireNonNull(counterexamples.get(violation.property())).view()
         : binding.views().ofViolation(violation);
   }
 
@@ -162,8 +251,17 @@ final class SpecCheck implements RunningCheck<Object, Object> {
                 it -> answers.get(it) instanceof Answer.Holds,
                 time.minusNanos(System.nanoTime() - start)));
     warnings.forEach(it -> undecided.addAll(it.names()));
+    if (!omitted.isEmpty()) {
+      warnings.add(
+          Warning.doubtAbout(
+              omitted,
+              "liveness is not checked under symmetry reduction: %s; search without the reduction"
+                  .formatted(String.join(", ", omitted))));
+      undecided.addAll(omitted);
+      omitted.forEach(it -> unchecked.add(named(it)));
+    }
     answers.forEach((name, answer) -> {
-      var property = Property.<Object>eventually(name, _ -> true); // only its name is used
+      var property = named(name);
       if (answer instanceof Answer.Undecided it) {
         warnings.add(doubt(name, it));
         undecided.add(name);
@@ -175,6 +273,10 @@ final class SpecCheck implements RunningCheck<Object, Object> {
       Optional.ofNullable(counterexamples.get(name))
           .ifPresent(it -> violations.add(it.violation()));
     });
+    // Each PROPERTY has its place from the configuration, whoever has checked it.
+    checked.sort(Comparator.comparingInt(it -> asked.indexOf(it.name())));
+    violations.sort(Comparator.comparingInt(it -> asked.indexOf(it.property())));
+    referee.doubt().ifPresent(warnings::addFirst);
     if (violations.isEmpty()) {
       answers.forEach(SpecCheck::requireNoError);
     }
@@ -191,18 +293,31 @@ final class SpecCheck implements RunningCheck<Object, Object> {
         new Decisions<>(checked, unchecked, checked.size(), violations, undecided), warnings);
   }
 
+  /// Returns a property of which only the name is used.
+  private static Property<Object> named(String name) {
+    return Property.eventually(name, _ -> true);
+  }
+
   @Override
   public void close() {
     temporal.close();
   }
 
-  /// The verdicts, with TLC's answers and the unused formulas.
+  /// The verdicts, with the referee's report and the unused formulas.
+  ///
+  /// @param temporal the name of each `PROPERTY` that was asked
   private record Verdicts(
-      PropertyVerdicts<Object, Object> verdicts, Map<String, Answer> answers, List<String> unused)
+      PropertyVerdicts<Object, Object> verdicts,
+      List<String> temporal,
+      Referee referee,
+      List<String> unused)
       implements CommandResult {
     @Override
     public Judgement judgement() {
-      return verdicts.judgement();
+      // A violation that TLC rejects may have stopped the search, and then no limit is to blame.
+      return referee.doubt().isPresent()
+          ? verdicts.result().judgement().with(referee.doubt().stream().toList())
+          : verdicts.judgement();
     }
 
     @Override
@@ -213,6 +328,7 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     @Override
     public String summary(Paper paper, Detail detail) {
       return DeclaredActions.lineOfUnused(unused).map(it -> it + "\n").orElse("")
+          + referee.lines().stream().map(it -> it + "\n").collect(joining())
           + verdicts.summary(paper, detail);
     }
 
@@ -236,9 +352,10 @@ final class SpecCheck implements RunningCheck<Object, Object> {
       var json = verdicts.json();
       json.withArray("properties")
           .valueStream()
-          .filter(it -> answers.containsKey(it.path("name").asString()))
+          .filter(it -> temporal.contains(it.path("name").asString()))
           .forEach(it -> ((ObjectNode) it).put("kind", "temporal"));
-      json.put("livenessChecked", !answers.isEmpty() && !json.has("notChecked"));
+      json.put("livenessChecked", !temporal.isEmpty() && !json.has("notChecked"));
+      json.setAll(referee.json());
       ResultJson.addIfAny(json, "unused", unused);
       return json;
     }

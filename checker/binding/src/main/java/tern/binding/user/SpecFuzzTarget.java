@@ -3,8 +3,11 @@ package tern.binding.user;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tern.binding.TraceView;
+import tern.binding.referee.Referee;
 import tern.engine.run.FuzzFinding;
+import tern.engine.run.FuzzOutcome;
 import tern.engine.shrink.Causes;
 import tern.engine.shrink.Shrinker;
 import tern.engine.shrink.Triage;
@@ -17,6 +20,8 @@ import tern.support.UserError;
 /// A TLA+ spec, prepared for the fuzzer.
 final class SpecFuzzTarget extends UserFuzzTarget {
   private final SpecBinding spec;
+  private final Referee referee;
+  private boolean hasFinding;
 
   SpecFuzzTarget(
       SpecBinding spec, String situation, List<Fault> faults, int maxFaults, Skips skips) {
@@ -27,15 +32,43 @@ final class SpecFuzzTarget extends UserFuzzTarget {
       var properties = (List<Property<Object>>) (List<?>) spec.machine().safety().properties();
       var _ = fuzz().check(properties);
     }
+    var machine = spec.machine();
+    this.referee =
+        situation.isEmpty()
+            ? new Referee(machine, asked(skips), /* operators= */ List.of())
+            : new Referee(
+                machine, /* properties= */ List.of(), new UserPredicate(spec, situation).operators);
+    var _ = fuzz().refereedBy(it -> confirms(it, situation.isEmpty() ? it.shrunk().name() : ""));
     var _ = fuzz().warnedBy(() -> warnings(/* seeksViolations= */ situation.isEmpty()));
     long work = spec.machine().shrinkingWork();
     var _ =
         fuzz().triagedBy(it -> new Triage(it, Causes.NONE, Shrinker.DEFAULT_STATES).within(work));
   }
 
+  private List<String> asked(Skips skips) {
+    return spec.machine().spec().properties().stream().filter(it -> !skips.covers(it)).toList();
+  }
+
+  /// Whether TLC agrees with a finding. One that did not repeat has no states to recompute.
+  private boolean confirms(FuzzFinding<?, ?> finding, String property) {
+    boolean agrees =
+        !finding.isConfirmed() || referee.confirms(property, pathOf(finding.schedule()));
+    hasFinding |= agrees;
+    return agrees;
+  }
+
+  /// Returns the warnings of a run that has ended, after TLC has recomputed the sample of a pass.
   private List<Warning> warnings(boolean seeksViolations) {
-    var evaluator = spec.machine().spec();
-    var warnings = new ArrayList<>(evaluator.remarks().warningsOfSample());
+    if (!hasFinding) {
+      referee.review(List.of());
+      referee.requireNoFailure();
+    }
+    var warnings = new ArrayList<>(referee.doubt().stream().toList());
+    referee
+        .failure()
+        .map(it -> Warning.note("the run has ended with an error: " + it.error().getMessage()))
+        .ifPresent(warnings::add);
+    warnings.addAll(spec.machine().spec().remarks().warningsOfSample());
     if (seeksViolations) {
       warnings.addAll(spec.leftOutParts().safetyDoubts());
     }
@@ -50,6 +83,13 @@ final class SpecFuzzTarget extends UserFuzzTarget {
   @Override
   public Optional<TraceView> errorTrace(List<String> schedule) {
     return spec.viewOfError(traceOf(schedule).path());
+  }
+
+  @Override
+  public Coverage coverage(FuzzOutcome<?, ?> outcome, boolean early) {
+    var gaps = super.coverage(outcome, early);
+    var lines = Stream.concat(referee.lines().stream(), gaps.lines().stream());
+    return new Coverage(lines.toList(), gaps.json().setAll(referee.json()));
   }
 
   @Override

@@ -126,11 +126,7 @@ sealed class UserFuzzTarget implements FuzzTarget permits SpecFuzzTarget {
   /// Returns the trace of a schedule, with the lines that `explanation` gives for its last state.
   private UserTrace traceOf(
       ReplayedSchedule<Object, Object> schedule, Function<Object, Stream<String>> explanation) {
-    var states = schedule.states();
-    var taken =
-        IntStream.range(1, states.size())
-            .mapToObj(i -> new Step<>(schedule.events().get(i - 1), states.get(i)));
-    var path = new Path<>(states.getFirst(), taken.toList());
+    var path = pathOf(schedule);
     var conclusion = new ArrayList<>(schedule.ending().lines().toList());
     var parts = explanation.apply(path.last()).toList();
     conclusion.addAll(conclusion.size() - 1, parts); // before the call that replays the steps
@@ -142,6 +138,14 @@ sealed class UserFuzzTarget implements FuzzTarget permits SpecFuzzTarget {
         staysForever ? new TraceEnd.Stays() : new TraceEnd.Finite(),
         /* violates= */ !schedule.holds(),
         conclusion);
+  }
+
+  static Path<Object, Object> pathOf(ReplayedSchedule<?, ?> schedule) {
+    var states = schedule.states();
+    var taken =
+        IntStream.range(1, states.size())
+            .mapToObj(i -> new Step<Object, Object>(schedule.events().get(i - 1), states.get(i)));
+    return new Path<>(states.getFirst(), taken.toList());
   }
 
   @Override

@@ -25,6 +25,9 @@ public final class UserPredicate implements PageGoal<Object>, Predicate<Object> 
   /// The tests of the properties and operators that the state alone decides.
   private final Map<String, Predicate<Object>> tests = new HashMap<>();
 
+  /// The constants and operators of a spec that the predicate names.
+  final List<String> operators;
+
   private final PredicateParser.Parsed parsed;
   private final List<Property<Object>> named;
 
@@ -39,6 +42,7 @@ public final class UserPredicate implements PageGoal<Object>, Predicate<Object> 
         tests.put(operator, state -> Relations.truth(machine.value(operator, (SpecState) state)));
       }
     }
+    this.operators = Stream.of(text.split("\\W+")).filter(tests::containsKey).distinct().toList();
     var properties = binding.properties();
     properties.stream()
         .filter(it -> it.kind() != Kind.NO_DEADLOCK && it.kind() != Kind.EVERY_STEP)

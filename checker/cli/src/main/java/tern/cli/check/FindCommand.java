@@ -123,6 +123,11 @@ public final class FindCommand extends ProtocolCommand {
       result.withArrayProperty("warnings").add(warning.text());
     }
     result.put("found", search.path().isPresent()).put("states", search.states());
+    search.referee().ifPresent(it -> result.setAll(it.json()));
+    if (!json) { // a trace has the standard output to itself
+      var report = search.path().isEmpty() ? out() : err();
+      search.referee().ifPresent(it -> it.lines().forEach(report::println));
+    }
     notes.forEach(it -> result.put("faults", it));
     var established =
         binding instanceof CephBinding ceph && goal instanceof CephGoal tested

@@ -43,7 +43,7 @@ final class ViolationPrinter<S, E> implements CheckListener<S, E> {
   /// Runs a check, and removes its progress line.
   Result<S, E> run(Check<S, E> search) {
     try (progress) {
-      return search.run(this);
+      return check.extend(search).run(this);
     }
   }
 
@@ -80,6 +80,9 @@ final class ViolationPrinter<S, E> implements CheckListener<S, E> {
 
   @Override
   public void found(Violation<S, E> violation) {
+    if (!check.confirms(violation)) {
+      return;
+    }
     boolean isText = !command.json && formats.printsDiagram();
     var text = check.text(violation, isText ? formats.paper() : Paper.PLAIN);
     hint.violationFound();

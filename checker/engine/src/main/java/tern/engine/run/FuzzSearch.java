@@ -57,6 +57,9 @@ public final class FuzzSearch<S, E> {
   /// The error of a `Fallible` protocol that has ended the run, or null.
   private @Nullable InvalidProtocolException error;
 
+  /// Whether the referee has rejected a finding, which ends the run.
+  private boolean isOverruled;
+
   /// The last number that [FuzzPlan#progress] has received; negative before its first call.
   private long reportedEvents = -1;
 
@@ -241,12 +244,15 @@ public final class FuzzSearch<S, E> {
 
   private void report(ShrunkViolation shrunk, ReplayedSchedule<S, E> schedule) {
     var finding = new FuzzFinding<>(shrunk, schedule);
-    listener.found(finding);
-    findings.add(finding);
+    isOverruled = isOverruled || !plan.referee.test(finding);
+    if (!isOverruled) {
+      listener.found(finding);
+      findings.add(finding);
+    }
   }
 
   private boolean isDone() {
-    return plan.untilFirst && !triage.found().isEmpty();
+    return isOverruled || (plan.untilFirst && !triage.found().isEmpty());
   }
 
   private boolean isWanted(RawViolation raw) {

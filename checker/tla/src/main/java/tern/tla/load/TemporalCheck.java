@@ -78,6 +78,10 @@ public final class TemporalCheck implements AutoCloseable {
     Thread.ofPlatform().daemon().name("tlc-properties").start(this::checkAll);
   }
 
+  public List<String> properties() {
+    return properties;
+  }
+
   /// Returns the answers so far, in the order of the configuration.
   public Map<String, Answer> answers() {
     var sorted = new LinkedHashMap<String, Answer>();

@@ -1,0 +1,228 @@
+package tern.binding.referee;
+
+import static java.util.stream.Collectors.toMap;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import tern.binding.referee.CrossCheck.Disagreement;
+import tern.binding.spec.NumberedSpec;
+import tern.binding.spec.SpecMachine;
+import tern.binding.spec.SpecRequests;
+import tern.binding.spec.TlcShare;
+import tern.checker.engine.InvalidProtocolException;
+import tern.checker.engine.Path;
+import tern.checker.value.SpecState;
+import tern.engine.explore.StateGraph;
+import tern.engine.text.Doubt;
+import tern.engine.text.Plain;
+import tern.engine.text.Text;
+import tern.engine.text.Warning;
+import tern.tla.tlc.TlcException;
+import tern.tla.trace.NamedCall;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/// Has TLC recompute each counterexample of one search, and a sample of its pass. It keeps the
+/// first disagreement, and the first error of TLC. If TLC evaluates everything, it accepts all.
+/// This class is thread-safe.
+public final class Referee {
+  private final SpecMachine machine;
+  private final @Nullable CrossCheck check;
+  private final Map<Map.Entry<String, Path<?, ?>>, Boolean> rulings = new HashMap<>();
+  private boolean acceptsStart;
+  private @Nullable Warning doubt;
+  private @Nullable Failure failure;
+
+  /// The number of states in the sample, once TLC has agreed on them.
+  private int sampleSize;
+
+  private boolean isSampleWhole;
+
+  /// An error of TLC in a state where the evaluator has a value.
+  ///
+  /// @param path the steps to that state, if they are known
+  public record Failure(InvalidProtocolException error, Optional<Path<Object, Object>> path) {}
+
+  /// Prepares the referee of a search.
+  ///
+  /// @param properties each `PROPERTY` that the search checks
+  /// @param operators those that it evaluates besides the invariants and the constraints
+  public Referee(SpecMachine machine, List<String> properties, List<String> operators) {
+    this.machine = machine;
+    this.check =
+        machine
+            .numbered()
+            .map(it ->
+                new CrossCheck(
+                    machine.spec(), new EvaluatorAlone(machine, it, properties, operators)))
+            .orElse(null);
+  }
+
+  /// Whether TLC agrees on the steps of a trace, and on its last state.
+  ///
+  /// @param property the property that the trace violates; empty if it only leads to a state
+  public synchronized boolean confirms(String property, Path<Object, Object> path) {
+    @SuppressWarnings("unchecked") // it is a path of the machine
+    var typed = (Path<SpecState, NamedCall>) (Path<?, ?>) path;
+    Consumer<CrossCheck> questions =
+        it -> {
+          it.trace(typed);
+          it.violation(property, typed);
+          it.states(List.of(typed.last().variables()));
+        };
+    return rulings.computeIfAbsent(
+        Map.entry(property, path), _ -> agrees(questions, state -> prefix(path, state)));
+  }
+
+  private static Optional<Path<Object, Object>> prefix(Path<Object, Object> path, SpecState end) {
+    return IntStream.rangeClosed(0, path.length())
+        .filter(it -> path.state(it).equals(end))
+        .mapToObj(it -> new Path<>(path.initial(), path.steps().subList(0, it)))
+        .findFirst();
+  }
+
+  /// Has TLC recompute a [sample][GraphSample] of a complete graph.
+  public synchronized void review(StateGraph<Object, Object> graph) {
+    if (isWorthReviewing()) {
+      var sample = GraphSample.of(graph, machine.predicates()::isWithinConstraints);
+      var numbers = sample.keySet().stream().collect(toMap(sample::get, it -> it));
+      review(
+          List.copyOf(sample.values()),
+          state -> Optional.ofNullable(numbers.get(state)).map(graph::path));
+      isSampleWhole = sample.size() == graph.size() - graph.outside();
+    }
+  }
+
+  /// Has TLC recompute some distinct states of random walks.
+  public synchronized void review(List<SpecState> sample) {
+    if (isWorthReviewing()) {
+      review(sample, _ -> Optional.empty());
+    }
+  }
+
+  private boolean isWorthReviewing() {
+    return check != null && doubt == null && failure == null;
+  }
+
+  private void review(
+      List<SpecState> sample, Function<SpecState, Optional<Path<Object, Object>>> paths) {
+    var starts = new HashSet<>(machine.initialStates());
+    Consumer<CrossCheck> questions =
+        it -> {
+          it.states(sample.stream().map(SpecState::variables).toList());
+          sample.stream()
+              .filter(starts::contains)
+              .forEach(start -> it.properties(/* from= */ null, List.of(start.variables())));
+        };
+    if (agrees(questions, paths)) {
+      sampleSize = sample.size();
+    }
+  }
+
+  /// Asks TLC some questions, and the first time also about the start.
+  ///
+  /// @param paths finds the steps to a state in which TLC fails
+  private boolean agrees(
+      Consumer<CrossCheck> questions, Function<SpecState, Optional<Path<Object, Object>>> paths) {
+    if (check == null) {
+      return true;
+    }
+    try {
+      if (!acceptsStart) {
+        check.assumptions();
+        if (machine.numbered().orElseThrow().ownsInitialStates()) {
+          check.initialStates(machine.initialStates());
+        }
+        acceptsStart = true;
+      }
+      questions.accept(check);
+      return true;
+    } catch (Disagreement e) {
+      object(e);
+    } catch (TlcException e) {
+      afterError(e, Optional.ofNullable(e.state()).map(SpecState::new).flatMap(paths));
+    }
+    return false;
+  }
+
+  private void object(Disagreement disagreement) {
+    if (doubt == null) {
+      var remedy = "; check the spec with TLC alone, and report this as a bug of Tern";
+      doubt = Warning.doubt(Doubt.EVALUATORS_DIFFER, disagreement.getMessage() + remedy).lasting();
+    }
+  }
+
+  private void afterError(TlcException cause, Optional<Path<Object, Object>> path) {
+    if (SpecRequests.isViolation(cause)) {
+      object(new Disagreement(cause.state(), "an Assert", "TRUE", cause.fault()));
+    } else if (failure == null) {
+      var error = SpecRequests.invalid(cause);
+      path.ifPresent(it -> machine.errors().add((SpecState) it.last(), error));
+      var steps = path.map(it -> it.length() == 0 ? "" : it.toString());
+      failure = new Failure(steps.map(error::after).orElse(error), path);
+    }
+  }
+
+  /// Returns the doubt `evaluators-differ`, if TLC has disagreed.
+  public synchronized Optional<Warning> doubt() {
+    return Optional.ofNullable(doubt);
+  }
+
+  public synchronized Optional<Failure> failure() {
+    return Optional.ofNullable(failure);
+  }
+
+  /// Throws the error of the [#failure], if there is one.
+  public synchronized void requireNoFailure() {
+    if (failure != null) {
+      throw failure.error();
+    }
+  }
+
+  /// Returns a line about the sample, and one if TLC has done most of the work.
+  public synchronized List<String> lines() {
+    var lines = new ArrayList<String>();
+    whyMostlyTlc()
+        .ifPresent(
+            it -> lines.add(Plain.of("TLC has done most of the work, because of " + it + ".")));
+    if (sampleSize > 0) {
+      var states = Text.count(sampleSize, "state");
+      lines.add(
+          "TLC agrees on %s."
+              .formatted(
+                  !isSampleWhole
+                      ? "a sample of " + states
+                      : sampleSize == 1 ? "the only state" : "all " + states));
+    }
+    return lines;
+  }
+
+  /// Returns the facts of the [#lines] as fields of a result.
+  public synchronized ObjectNode json() {
+    var json = JsonNodeFactory.instance.objectNode();
+    whyMostlyTlc().ifPresent(it -> json.put("leftToTlc", it));
+    if (sampleSize > 0) {
+      json.put("refereeSample", sampleSize);
+    }
+    return json;
+  }
+
+  private Optional<String> whyMostlyTlc() {
+    if (check == null) {
+      return machine.refusal().or(() -> Optional.of("a TLC other than the bundled one"));
+    }
+    return machine
+        .numbered()
+        .map(NumberedSpec::share)
+        .filter(TlcShare::isMost)
+        .flatMap(TlcShare::reason);
+  }
+}
