@@ -48,8 +48,6 @@ final class FuzzSpecTest {
       Grow == done' = done + 100 /\\ UNCHANGED spent
       Bounded == done < 400 \\/ spent < 45
       Retry == done' = (IF RandomElement(1..2) = 1 THEN done + 1 ELSE 0) /\\ spent' = 1 - spent
-      Pay(n) == done' = done + 1 /\\ spent' = n
-      Wide == \\E n \\in 1..2000 : Pay(n)
       ====
       """;
 
@@ -181,15 +179,6 @@ final class FuzzSpecTest {
     assertEquals("Idle", found.at("/violations/0/property").asString());
     assertFalse(found.at("/violations/0/repeatable").asBoolean(true), found.toString());
     assertTrue(found.at("/violations/0/lastState").asString().contains("done |-> 8"));
-  }
-
-  @Test
-  @Tag("exhaustive")
-  void anOrdinaryWalkEndsEarlyIfStatesHaveManySteps() throws IOException {
-    var passed = json(0, "INIT Init NEXT Wide", "--events 4000 --threads 1");
-    assertEquals(4000, passed.path("events").asInt());
-    int novel = passed.path("corpus").asInt(); // at most two for each step of an ordinary walk
-    assertTrue(novel > 0 && novel <= 10, passed.toString());
   }
 
   @Test

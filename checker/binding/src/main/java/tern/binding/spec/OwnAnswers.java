@@ -2,24 +2,30 @@ package tern.binding.spec;
 
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Step;
 import tern.checker.value.SpecState;
 import tern.checker.value.Value;
 import tern.tla.trace.NamedCall;
 
-/// The answers of a [SpecWorker] for each thread, for callers whose states are values: traces, the
-/// page, and random walks.
+/// The answers of [SpecWorker]s, for callers whose states are values: traces, the page, and random
+/// walks.
 final class OwnAnswers implements SpecAnswers {
   /// The number of values that steps may add to a pool before it is replaced. Random walks would
   /// otherwise fill any heap.
   private static final int MAX_NEW_VALUES = 1 << 20;
 
   private final NumberedSpec first;
-  private final ThreadLocal<Session> sessions;
 
-  /// The worker of one thread.
+  /// The sessions that no call is using. They belong to no thread, since the fuzzer and the server
+  /// begin a new thread every few milliseconds.
+  private final Deque<Session> idle = new ConcurrentLinkedDeque<>();
+
+  /// A worker with its memos.
   private static final class Session {
     final NumberedSpec spec;
     final SpecWorker worker;
@@ -44,10 +50,22 @@ final class OwnAnswers implements SpecAnswers {
     }
   }
 
-  @SuppressWarnings("ThreadLocalUsage") // the sessions must end with this spec
   OwnAnswers(NumberedSpec spec) {
     this.first = spec;
-    this.sessions = ThreadLocal.withInitial(() -> new Session(spec));
+  }
+
+  private <T> T inSession(Function<Session, T> question) {
+    var session = idle.poll();
+    if (session == null) {
+      session = new Session(first);
+    } else if (session.spec.numbering().pool().size() > session.maxValues) {
+      session = new Session(first.renewed());
+    }
+    try {
+      return question.apply(session);
+    } finally {
+      idle.push(session);
+    }
   }
 
   /// Returns a view that builds a state only when it is read, since a spec may have millions.
@@ -69,11 +87,10 @@ final class OwnAnswers implements SpecAnswers {
 
   @Override
   public List<Step<SpecState, NamedCall>> steps(SpecState state) {
-    var session = sessions.get();
-    if (session.spec.numbering().pool().size() > session.maxValues) {
-      session = new Session(first.renewed());
-      sessions.set(session);
-    }
+    return inSession(it -> steps(it, state));
+  }
+
+  private static List<Step<SpecState, NamedCall>> steps(Session session, SpecState state) {
     var found = session.worker.steps(session.numbers(state));
     var steps = new ArrayList<Step<SpecState, NamedCall>>(found.count());
     for (int i = 0; i < found.count(); i++) {
@@ -84,28 +101,25 @@ final class OwnAnswers implements SpecAnswers {
 
   @Override
   public boolean hasStep(SpecState state) {
-    var session = sessions.get();
-    return session.worker.hasStep(session.numbers(state));
+    return inSession(it -> it.worker.hasStep(it.numbers(state)));
   }
 
   @Override
   public List<String> falseIn(SpecState state) {
-    var session = sessions.get();
-    var indices = session.worker.falseIn(session.numbers(state));
-    return indices.stream().mapToObj(first.predicates()::get).toList();
+    return inSession(it ->
+        it.worker.falseIn(it.numbers(state)).stream().mapToObj(first.predicates()::get).toList());
   }
 
   @Override
   public List<String> violatedBy(@Nullable SpecState from, SpecState to) {
-    var session = sessions.get();
-    return from == null
-        ? session.worker.violatedAtStart(session.numbers(to))
-        : session.worker.violatedBy(session.numbers(from), session.spec.numbers(to));
+    return inSession(it ->
+        from == null
+            ? it.worker.violatedAtStart(it.numbers(to))
+            : it.worker.violatedBy(it.numbers(from), it.spec.numbers(to)));
   }
 
   @Override
   public Value value(String name, SpecState state) {
-    var session = sessions.get();
-    return session.worker.value(name, session.numbers(state));
+    return inSession(it -> it.worker.value(name, it.numbers(state)));
   }
 }
