@@ -62,6 +62,7 @@ final class EvaluatedNamesTest {
       Both(A, B) == A /\\ B
       Apply(F(_)) == x = 7 /\\ x' = F(x)
       Assign(new, value) == x = 8 /\\ new = value /\\ x' > 0
+      Equal(new, value) == x = 8 /\\ new = value
 
       Drop(m) == FALSE /\\ Go(m)
       MCDrop(m) == x = 9 /\\ Go(m)
@@ -78,7 +79,7 @@ final class EvaluatedNamesTest {
               \\/ Terminating \\/ Local \\/ Inbox \\/ Restart \\/ Timeout
               \\/ Logged(Add(1)) \\/ Twice(Add(2)) \\/ Each(Add) \\/ Each(LAMBDA k : Add(k + 2))
               \\/ Both(Add(7), Go(7)) \\/ Apply(LAMBDA n : n + 1) \\/ Assign(x', 3)
-              \\/ Drop(x) \\/ Open(1) \\/ D!Next \\/ P(12)!Turn(5)
+              \\/ Equal(x', 4) \\/ Drop(x) \\/ Open(1) \\/ D!Next \\/ P(12)!Turn(5)
               \\/ x = 13 /\\ x' \\in 0..2 /\\ (Low \\/ Even)
               \\/ x = 14 /\\ \\A k \\in {1} : Go(k)
               \\/ x = 15 /\\ Within(Nat)

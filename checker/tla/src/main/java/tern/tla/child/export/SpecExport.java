@@ -66,7 +66,7 @@ public final class SpecExport {
       Action conjunct = tool.getInitStateSpec().elementAt(i);
       conjuncts.add(expressions.of(conjunct.pred, conjunct.con));
     }
-    return Primitive.AND.of(conjuncts);
+    return conjuncts.isEmpty() ? new Formula.Truth(false) : Primitive.AND.of(conjuncts);
   }
 
   private Formula next() {

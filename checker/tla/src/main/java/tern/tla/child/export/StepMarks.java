@@ -79,10 +79,17 @@ final class StepMarks {
 
   /// A call of an operator.
   ///
+  /// @param arguments with the text of each operator among them
+  /// @param plainArguments the arguments as a [Mark#LAST_CALL] shows them, which may be none
   /// @param wraps whether an argument calls an action
-  private record Site(String name, String writtenName, List<Formula> arguments, boolean wraps) {
-    Site(String name, String writtenName) {
-      this(name, writtenName, List.of(), /* wraps= */ false);
+  private record Site(
+      String name,
+      String writtenName,
+      List<Formula> arguments,
+      List<Formula> plainArguments,
+      boolean wraps) {
+    Site(String name, String writtenName, List<Formula> arguments) {
+      this(name, writtenName, arguments, arguments, /* wraps= */ false);
     }
   }
 
@@ -98,7 +105,7 @@ final class StepMarks {
   Formula splitInside(String name, String writtenName, Formula body) {
     return name.equals(ActionSplitter.NEXT)
         ? split(body, /* isInNext= */ true)
-        : mark(new Site(name, writtenName), () -> split(body, /* isInNext= */ false));
+        : mark(new Site(name, writtenName, List.of()), () -> split(body, /* isInNext= */ false));
   }
 
   /// Follows a formula as far as [ActionSplitter] does. So far, `Next` names only those of its
@@ -112,7 +119,7 @@ final class StepMarks {
       Definition called = expressions.symbols.definition(operator);
       return ActionSplitter.splitsInside(operator)
           ? copy(called, splitInside(called.name(), call.writtenName(), called.body()), List.of())
-          : enter(call, node, called, isWrapped);
+          : enter(call, node, operator, isWrapped);
     }
     boolean splits =
         switch (formula) {
@@ -123,7 +130,7 @@ final class StepMarks {
     if (splits && !isSubexpression(source)) {
       return inParts(formula, it -> split(it, isInNext));
     }
-    var next = new Site(ActionSplitter.NEXT, ActionSplitter.NEXT);
+    var next = new Site(ActionSplitter.NEXT, ActionSplitter.NEXT, List.of());
     return isInNext ? mark(next, () -> follow(formula)) : follow(formula);
   }
 
@@ -200,36 +207,44 @@ final class StepMarks {
     if (operator == null) {
       return call;
     }
-    Definition called = expressions.symbols.definition(operator);
     if (Formulas.isAction(operator)) {
       // TLC's side sees a constant that is replaced by an action in only some conjunctions.
       return Formulas.isAction(node) || !isInConjunction
-          ? enter(call, node, called, isWrapped)
+          ? enter(call, node, operator, isWrapped)
           : FOR_TLC;
     }
     return Formulas.countPassedActions(node) > 0 || hasMarkedParameter(node)
-        ? enter(call, node, called, /* wrapped= */ true)
+        ? enter(call, node, operator, /* wrapped= */ true)
         : call;
   }
 
-  private Formula enter(Formula.Call call, OpApplNode node, Definition called, boolean wrapped) {
+  private Formula enter(Formula.Call call, OpApplNode node, OpDefNode operator, boolean wrapped) {
     var arguments = new ArrayList<>(call.arguments());
+    boolean isPlain = Formulas.isAction(operator);
     for (int i = 0; i < arguments.size(); i++) {
-      if (node.getArgs()[i] instanceof OpArgNode operator) {
-        arguments.set(i, new Formula.Text(Formulas.text(operator)));
+      if (node.getArgs()[i] instanceof OpArgNode passed) {
+        arguments.set(i, new Formula.Text(Formulas.text(passed)));
+        isPlain = false;
       }
     }
-    var site = new Site(called.name(), call.writtenName(), arguments, Formulas.wrapsAction(node));
+    var site =
+        new Site(
+            operator.getName().toString(),
+            call.writtenName(),
+            arguments,
+            isPlain ? arguments : List.of(),
+            Formulas.wrapsAction(node));
     boolean wasWrapped = isWrapped;
     isWrapped = wrapped;
-    Formula marked = mark(site, () -> ways.isEmpty() ? call : inside(called, call.arguments()));
+    Formula marked = mark(site, () -> ways.isEmpty() ? call : inside(operator, call.arguments()));
     settle();
     isWrapped = wasWrapped;
     return marked;
   }
 
   /// Returns a call in which the arguments and the operator's body are marked.
-  private Formula inside(Definition called, List<Formula> arguments) {
+  private Formula inside(OpDefNode operator, List<Formula> arguments) {
+    Definition called = expressions.symbols.definition(operator);
     if (called.isRecursive()) {
       return FOR_TLC;
     }
@@ -247,11 +262,12 @@ final class StepMarks {
         inner.put(called.parameters().get(i), ways);
       }
     }
-    isWrapped = wasWrapped;
+    isWrapped = wasWrapped || !Formulas.isAction(operator);
     ways = before;
     markedParameters = inner;
     Formula body = follow(called.body());
     markedParameters = outer;
+    isWrapped = wasWrapped;
     return copy(called, body, marked);
   }
 
@@ -269,7 +285,7 @@ final class StepMarks {
     }
     Definition passed = expressions.symbols.definition(operator);
     List<Formula> parameters = passed.parameters().stream().map(Symbol::of).toList();
-    var site = new Site(passed.name(), passed.name(), parameters, /* wraps= */ false);
+    var site = new Site(passed.name(), passed.name(), parameters);
     Definition marked = withBody(passed, mark(site, () -> follow(passed.body())));
     return new Formula.Let(List.of(marked), new Formula.Operator(marked));
   }
@@ -290,17 +306,12 @@ final class StepMarks {
     }
     marks++;
     boolean isLastCall = all.contains(Mark.LAST_CALL);
-    boolean isSure =
-        all.size() == 1
-            && !all.contains(Mark.FORMER)
-            && !(isLastCall && site.arguments().stream().anyMatch(this::isText));
-    String name = StepName.withoutInstance(isLastCall ? site.name() : site.writtenName());
-    return new Formula.Named(name, isSure ? site.arguments() : List.of(FOR_TLC), isFinal, body);
-  }
-
-  /// Whether an argument is the text that stands for an operator.
-  private boolean isText(Formula argument) {
-    return argument instanceof Formula.Text && expressions.sourceOf(argument) == null;
+    boolean isSure = all.size() == 1 && !all.contains(Mark.FORMER);
+    return new Formula.Named(
+        StepName.withoutInstance(isLastCall ? site.name() : site.writtenName()),
+        !isSure ? List.of(FOR_TLC) : isLastCall ? site.plainArguments() : site.arguments(),
+        isFinal,
+        body);
   }
 
   private Mark markOf(Site site, Way way) {

@@ -86,8 +86,9 @@ public final class Library {
       case SORT_SEQ -> HigherOrder.sortSeq(x[0], (Lambda) x[1]);
       case TO_STRING -> unary(ALLOCATION, x[0], it -> Sequences.toString(it, pool));
       case ASSERT -> binary(1, x, (condition, _) -> require(condition));
-      case PRINT -> binary(1, x, (_, result) -> result); // TLC's output is discarded too
-      case PRINT_T -> unary(1, x[0], _ -> Atom.TRUE);
+      // TLC's output is discarded too, but to print a value may fail.
+      case PRINT -> binary(1, new Expr[] {listed(x[0]), x[1]}, (_, result) -> result);
+      case PRINT_T -> unary(1, listed(x[0]), _ -> Atom.TRUE);
       case TLC_EVAL -> listed(x[0]);
 
       case SET_TO_SEQ -> unary(ALLOCATION, x[0], set -> Sequences.ofSet(set, pool));
