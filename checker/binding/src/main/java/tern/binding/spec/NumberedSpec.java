@@ -198,7 +198,7 @@ public final class NumberedSpec {
   }
 
   public int[] numbers(SpecState state) {
-    return ask(() -> numbering().numbers(state.variables()));
+    return ask(() -> numbering().numbers(state.variables(), it -> spec.service().isModelValue(it)));
   }
 
   public NamedCall event(int number) {

@@ -3,6 +3,8 @@ package tern.tla.child;
 import static java.util.stream.Collectors.toMap;
 import static tern.tla.wire.ReplyKind.NO_STATE;
 
+import tern.tla.child.values.ModelValues;
+import tern.tla.wire.NameUse;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -84,6 +86,8 @@ final class RequestHandler {
       case RequestKind.SET_CONSTANTS -> setConstants(request, out);
       case RequestKind.ROLES -> spec.writeRoles(out);
       case RequestKind.EXPORT -> export(request, out);
+      case RequestKind.IS_MODEL_VALUE ->
+          out.writeBoolean(ModelValues.isModelValue(NameUse.read(request)));
       case RequestKind.OUTLINE -> spec.writeOutline(out);
       default -> throw new IllegalArgumentException("unknown kind of request: " + kind);
     }

@@ -1,10 +1,14 @@
 package tern.tla.eval;
 
+import tern.tla.trace.ValueReader;
+import tern.tla.eval.value.Undefined;
+import tern.tla.wire.NameUse;
+import java.util.function.Supplier;
+import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Bool;
@@ -22,17 +26,18 @@ import tern.tla.eval.value.Val;
 import tern.tla.formula.ResolvedSpec;
 
 /// Converts between the evaluator's numbers and the [Value]s of traces and of TLC. A `Value` has a
-/// string for a model value too. Thread-safe.
+/// string for a model value too; see [NameKinds]. Thread-safe.
 public final class Numbering {
   private final Pool pool;
   private final List<String> variables;
-  private final Set<String> modelValues;
+  private final NameKinds kinds;
   private final Map<Integer, Value> values = new ConcurrentHashMap<>();
+  private final Map<Value, Val> partsOfStates = new ConcurrentHashMap<>();
 
   Numbering(ResolvedSpec spec, Pool pool) {
     this.pool = pool;
     this.variables = spec.variables();
-    this.modelValues = Set.copyOf(spec.modelValues());
+    this.kinds = new NameKinds(pool, spec.modelValues());
   }
 
   public Pool pool() {
@@ -49,9 +54,12 @@ public final class Numbering {
   }
 
   /// Returns a state as a record of its variables.
+  ///
+  /// @throws tern.tla.tlc.TlcException if states have both a model value and the string of its name
   public Value state(int[] state) {
     Map<String, Value> fields = new HashMap<>();
     for (int i = 0; i < variables.size(); i++) {
+      kinds.note(pool.get(state[i]), /* isKey= */ false);
       fields.put(variables.get(i), value(state[i]));
     }
     return Value.record(fields);
@@ -68,6 +76,7 @@ public final class Numbering {
         case BOOLEAN -> Value.of(atom.truth());
         case INTEGER -> Value.of(atom.integer());
         case STRING, MODEL_VALUE -> Value.of(atom.text());
+        case OPAQUE -> ValueReader.parse(atom.text());
       };
     } else if (value instanceof FunVal function) {
       Map<Value, Value> mappings = new HashMap<>();
@@ -87,15 +96,23 @@ public final class Numbering {
     return value(pool.number(part));
   }
 
+  /// Returns the number of a value, in which each name of a model value stands for that value.
   public int number(Value value) {
-    return pool.number(read(value));
+    return pool.number(new Reader(kinds::isDeclared, new HashMap<>()).read(value));
   }
 
-  /// Returns the numbers of a record of all variables.
+  /// Returns the numbers of a record of all variables. A name has the kind that it has had in the
+  /// states so far, and is otherwise a model value if one has that name.
   public int[] numbers(Value state) {
+    return numbers(state, _ -> true);
+  }
+
+  /// Like [#numbers(Value)], but asks whether a name is a model value if no state has shown it.
+  public int[] numbers(Value state, Predicate<NameUse> isModelValue) {
+    var reader = new Reader(it -> kinds.isModelValue(it, isModelValue), partsOfStates);
     int[] numbers = new int[variables.size()];
     for (int i = 0; i < numbers.length; i++) {
-      numbers[i] = number(((Fn) state).field(variables.get(i)));
+      numbers[i] = pool.number(reader.read(((Fn) state).field(variables.get(i))));
     }
     return numbers;
   }
@@ -103,27 +120,61 @@ public final class Numbering {
   public int event(ActionCall action) {
     Val[] items = new Val[action.parameters().size() + 1];
     items[0] = pool.label(action.name());
-    System.arraycopy(readAll(action.parameters()), 0, items, 1, items.length - 1);
+    for (int i = 1; i < items.length; i++) {
+      items[i] = pool.get(number(action.parameters().get(i - 1)));
+    }
     return pool.number(FunVal.sequence(items));
   }
 
-  private Val read(Value value) {
-    return switch (value) {
-      case Bool it -> Atom.of(it.truth());
-      case Int it -> Atom.of(it.number());
-      case Str it ->
-          modelValues.contains(it.text()) ? pool.modelValue(it.text()) : pool.string(it.text());
-      case SetOf it -> SetVal.of(readAll(it.elements()));
-      case Tuple it -> FunVal.sequence(readAll(it.elements()));
-      case Fn it -> FunVal.of(readAll(it.keys()), readAll(it.values()));
-    };
-  }
+  /// Converts a [Value] to the evaluator's form.
+  private final class Reader {
+    private final Predicate<NameUse> isModelValue;
 
-  private Val[] readAll(List<Value> parts) {
-    Val[] all = new Val[parts.size()];
-    for (int i = 0; i < all.length; i++) {
-      all[i] = read(parts.get(i));
+    /// The sets and functions that have been read by this rule.
+    private final Map<Value, Val> known;
+
+    Reader(Predicate<NameUse> isModelValue, Map<Value, Val> known) {
+      this.isModelValue = isModelValue;
+      this.known = known;
     }
-    return all;
+
+    Val read(Value value) {
+      return read(value, /* isKey= */ false);
+    }
+
+    private Val read(Value value, boolean isKey) {
+      return switch (value) {
+        case Bool it -> Atom.of(it.truth());
+        case Int it -> Atom.of(it.number());
+        case Str it ->
+            isModelValue.test(new NameUse(it.text(), isKey))
+                ? pool.modelValue(it.text())
+                : pool.string(it.text());
+        case SetOf it -> compound(it, () -> SetVal.of(readAll(it.elements())));
+        case Tuple it -> compound(it, () -> FunVal.sequence(readAll(it.elements())));
+        case Fn it -> compound(it, () -> FunVal.of(readKeys(it), readAll(it.values())));
+      };
+    }
+
+    private Val compound(Value value, Supplier<Val> builder) {
+      Val built = known.get(value);
+      if (built == null) {
+        try {
+          built = pool.share(builder.get());
+        } catch (Undefined _) { // its elements or its keys have no order
+          built = pool.opaque(value.toString());
+        }
+        known.put(value, built);
+      }
+      return built;
+    }
+
+    private Val[] readKeys(Fn function) {
+      return function.keys().stream().map(it -> read(it, /* isKey= */ true)).toArray(Val[]::new);
+    }
+
+    private Val[] readAll(List<Value> parts) {
+      return parts.stream().map(this::read).toArray(Val[]::new);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package tern.tla.eval;
 
+import tern.tla.eval.value.Undefined;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -87,8 +88,10 @@ public final class Permutations {
   }
 
   Val image(int permutation, Atom atom) {
-    return atom.kind() == Atom.Kind.MODEL_VALUE
-        ? all.get(permutation).getOrDefault(atom, atom)
-        : atom;
+    return switch (atom.kind()) {
+      case MODEL_VALUE -> all.get(permutation).getOrDefault(atom, atom);
+      case OPAQUE -> throw new Undefined("a value whose parts have no order");
+      default -> atom;
+    };
   }
 }

@@ -1,5 +1,6 @@
 package tern.tla.tlc;
 
+import tern.tla.wire.NameUse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -238,6 +239,15 @@ public final class SpecService implements AutoCloseable {
   @Internal
   public Map<String, ActionSignature> signatures() {
     return namer().signatures();
+  }
+
+  /// Whether a name stands for a model value at a place in the spec's states, and not for a string.
+  @Internal
+  public boolean isModelValue(NameUse use) {
+    ByteWriter request = new ByteWriter();
+    use.write(request);
+    var reply = connection.ask(RequestKind.IS_MODEL_VALUE, List.of(), request);
+    return new Answer<>(reply, ByteReader::readBoolean).await();
   }
 
   /// Returns all initial states.

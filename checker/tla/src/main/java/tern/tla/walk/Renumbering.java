@@ -48,6 +48,7 @@ public final class Renumbering {
         case INTEGER -> Atom.of(atom.integer());
         case STRING -> fresh.string(atom.text());
         case MODEL_VALUE -> fresh.modelValue(atom.text());
+        case OPAQUE -> fresh.opaque(atom.text());
       };
     } else if (value instanceof FunVal function) {
       return new FunVal(part(function.keys()).set(), parts(function.size(), function::result));

@@ -53,6 +53,14 @@ public record Fault(Kind kind, String message, List<Spot> spots) {
     spots = List.copyOf(spots);
   }
 
+  /// Returns the fault of a spec whose states have both a model value and the string of its name.
+  public static Fault ofAmbiguous(String name) {
+    String message =
+        "the spec has both the model value %s and the string or field \"%1$s\", which are the same in Java: give the model value another name in the .cfg file"
+            .formatted(name);
+    return new Fault(Kind.AMBIGUITY, message, List.of());
+  }
+
   public void write(ByteWriter out) {
     out.writeString(kind.name());
     out.writeString(message);

@@ -64,5 +64,9 @@ public final class RequestKind {
   /// [ExportRequest].
   public static final int EXPORT = 19;
 
+  /// Requests whether a name in a state is a model value. Contains the request's number and a
+  /// [NameUse].
+  public static final int IS_MODEL_VALUE = 20;
+
   private RequestKind() {}
 }

@@ -1,5 +1,6 @@
 package tern.tla.child.values;
 
+import tern.tla.wire.NameUse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -127,10 +128,13 @@ public final class ModelValues {
     return sent.get(name) == Kind.STRING ? string : model;
   }
 
+  /// Whether a name from the parent stands for a model value, by the rule of [#receive].
+  public static boolean isModelValue(NameUse use) {
+    var place = use.isKey() ? Place.KEY : Place.OTHER;
+    return receive(new StringValue(use.name()), place) instanceof ModelValue;
+  }
+
   private static FaultException ambiguous(String name) {
-    String message =
-        "the spec has both the model value %s and the string or field \"%1$s\", which are the same in Java: give the model value another name in the .cfg file"
-            .formatted(name);
-    return new FaultException(Fault.Kind.AMBIGUITY, message);
+    return new FaultException(Fault.Kind.AMBIGUITY, Fault.ofAmbiguous(name).message());
   }
 }

@@ -8,7 +8,9 @@ public final class Atom extends Val {
     MODEL_VALUE,
     BOOLEAN,
     INTEGER,
-    STRING
+    STRING,
+    /// A set or a function from TLC whose parts have no [Order]. It can only be passed on.
+    OPAQUE
   }
 
   public static final Atom FALSE = new Atom(Kind.BOOLEAN, 0, "FALSE");

@@ -35,6 +35,8 @@ public final class Order {
       if (a.type() != b.type() && a.type() != 0 && b.type() != 0) {
         throw unlike();
       }
+    } else if (a.kind == Atom.Kind.OPAQUE) {
+      throw unlike();
     } else if (a.rank == Atom.UNRANKED && b.rank == Atom.UNRANKED) {
       return a.text().compareTo(b.text());
     }

@@ -22,6 +22,7 @@ public final class Pool {
 
   private final Map<String, Atom> strings = new ConcurrentHashMap<>();
   private final Map<String, Atom> modelValues = new ConcurrentHashMap<>();
+  private final Map<String, Atom> opaques = new ConcurrentHashMap<>();
   private final Map<String, Integer> ranks = new ConcurrentHashMap<>();
   private volatile boolean hasUnrankedString;
 
@@ -91,6 +92,11 @@ public final class Pool {
 
   public Atom modelValue(String name) {
     return named(modelValues, Atom.Kind.MODEL_VALUE, name);
+  }
+
+  /// Returns the [opaque][Atom.Kind#OPAQUE] value with this text.
+  public Atom opaque(String text) {
+    return named(opaques, Atom.Kind.OPAQUE, text);
   }
 
   private synchronized Atom named(Map<String, Atom> known, Atom.Kind kind, String text) {

@@ -97,10 +97,12 @@ public final class Sequences {
 
   /// Returns `ToString(value)`. TLC's text of a larger value depends on how it was computed.
   public static Val toString(Val value, Pool pool) {
-    if (value instanceof Atom atom && atom.kind != Atom.Kind.STRING) {
-      return pool.string(atom.text());
-    } else if (value instanceof Atom atom && atom.text().chars().allMatch(Sequences::isPlain)) {
-      return pool.string('"' + atom.text() + '"');
+    if (value instanceof Atom atom && atom.kind != Atom.Kind.OPAQUE) {
+      if (atom.kind != Atom.Kind.STRING) {
+        return pool.string(atom.text());
+      } else if (atom.text().chars().allMatch(Sequences::isPlain)) {
+        return pool.string('"' + atom.text() + '"');
+      }
     }
     throw new Undefined("ToString");
   }
