@@ -13,6 +13,7 @@ import tern.binding.report.ResultJson;
 import tern.engine.report.Paper;
 import tern.engine.run.LimitAdvice;
 import tern.engine.run.ResultText;
+import tern.engine.system.StateMachines;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
@@ -45,15 +46,18 @@ public record PropertyVerdicts<S, E>(
                 .toList());
   }
 
-  /// Returns the advice, with the properties that TLC may get wrong under the reductions of a spec.
+  /// Returns the advice, with the properties that the reductions of a spec would put in doubt.
   private Optional<LimitAdvice> qualifiedAdvice() {
     var temporal = declared().filter(it -> it.kind().isLiveness()).map(Property::name).toList();
     if (temporal.isEmpty() || binding.leftOut().isEmpty()) {
       return advice;
     }
     var names = Plain.of(Text.listed(temporal, "or"));
-    return advice.map(
-        it -> it.withCaveat("TLC may then miss a violation of liveness in " + names + "."));
+    var caveat =
+        StateMachines.isNumbered(binding.system())
+            ? "That search does not check liveness in %s."
+            : "TLC may then miss a violation of liveness in %s.";
+    return advice.map(it -> it.withCaveat(caveat.formatted(names)));
   }
 
   /// Returns these verdicts with a sentence that qualifies any advised reduction.

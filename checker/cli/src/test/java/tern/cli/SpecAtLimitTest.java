@@ -42,12 +42,12 @@ final class SpecAtLimitTest {
   @Test
   void aSymmetryThatWasLeftOutIsNamed() throws IOException {
     var error = explore("NEXT Advance SYMMETRY Alike", "").err();
-    assertTrue(error.contains("Use TLC") && error.contains("SYMMETRY Alike"), error);
+    assertTrue(error.contains("Add --symmetry") && error.contains("SYMMETRY Alike"), error);
     assertFalse(error.contains("liveness"), error);
   }
 
   @Test
-  void theAdviceToUseTlcNamesAPropertyThatItMayGetWrong() throws IOException {
+  void theAdviceNamesAPropertyThatSymmetryLeavesUnchecked() throws IOException {
     var error = explore("NEXT Advance SYMMETRY Alike PROPERTY Early", "").err();
     assertTrue(error.contains("liveness in Early"), error);
   }

@@ -26,8 +26,9 @@ final class SpecFallbackTest {
   @TempDir Path directory;
 
   private SpecEvaluator load(String definitions, String entries) throws IOException {
-    var text = "---- MODULE Own ----\nEXTENDS Naturals, TLC\nVARIABLES x, y\n%s\n====\n";
-    var module = Files.writeString(directory.resolve("Own.tla"), text.formatted(definitions));
+    var text =
+        "---- MODULE Own ----\nEXTENDS Naturals, TLC\nVARIABLES x, y\n" + definitions + "\n====\n";
+    var module = Files.writeString(directory.resolve("Own.tla"), text);
     Files.writeString(directory.resolve("Own.cfg"), "INIT Init NEXT Next " + entries);
     return SpecEvaluator.of(module, /* config= */ null, List.of(), TlcJar.bundled());
   }

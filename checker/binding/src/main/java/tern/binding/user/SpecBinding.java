@@ -117,7 +117,9 @@ public final class SpecBinding extends UserBinding {
 
   @Override
   public List<String> leftOut() {
-    return leftOutParts().ofSearch();
+    var parts = leftOutParts();
+    List<String> applied = machine.isReduced() ? parts.reductions() : List.of();
+    return parts.ofSearch().stream().filter(it -> !applied.contains(it)).toList();
   }
 
   LeftOutParts leftOutParts() {

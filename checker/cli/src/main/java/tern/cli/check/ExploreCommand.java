@@ -15,6 +15,7 @@ import tern.binding.Installation;
 import tern.binding.RunningCheck;
 import tern.binding.report.Units;
 import tern.binding.user.ClassBinding;
+import tern.binding.user.SpecBinding;
 import tern.ceph.CephBinding;
 import tern.cli.command.FormatOptions;
 import tern.cli.command.KnownModels;
@@ -47,7 +48,8 @@ import tern.support.UserError;
           + "action properties and assertions, including each INVARIANT of a .cfg file. It does not check the liveness of a Ceph model: "
           + "see tern liveness. If a limit stops the search, prints the limit and a command to "
           + "continue. For your own Java class, also checks liveness if the search is complete. For "
-          + "FILE.tla, TLC evaluates each state and checks each PROPERTY.",
+          + "FILE.tla, Tern evaluates the spec itself; TLC recomputes a sample and each counterexample, "
+          + "and checks liveness.",
       "Exit code: 0 every property holds; 1 a violation was found; 2 bad input, interrupted, or not "
           + "decided, for example because a limit or a reduction has left a property open.",
     },
@@ -124,9 +126,10 @@ public final class ExploreCommand extends ProtocolCommand {
     }
     var resumeFile = checkpointOptions.check(name, skip);
     if (isUserProtocol(name)) {
-      var binding = load(name, models.set.over(Map.of()));
-      return explore(
-          binding instanceof ClassBinding it ? dropStale.applyTo(symmetry.applyTo(it)) : binding);
+      return switch (load(name, models.set.over(Map.of()))) {
+        case ClassBinding it -> explore(dropStale.applyTo(symmetry.applyTo(it)));
+        case SpecBinding it -> explore(symmetry.applyTo(it));
+      };
     }
     if (resumeFile.isEmpty()) {
       return explore(bind(models, name));

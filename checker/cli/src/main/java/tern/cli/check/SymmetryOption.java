@@ -2,6 +2,7 @@ package tern.cli.check;
 
 import picocli.CommandLine.Option;
 import tern.binding.user.ClassBinding;
+import tern.binding.user.SpecBinding;
 import tern.cli.command.AppliesTo;
 import tern.cli.command.AppliesTo.ProtocolKind;
 import tern.cli.command.Topic;
@@ -10,16 +11,21 @@ import tern.cli.command.Topic.Heading;
 /// The option `--symmetry`.
 final class SymmetryOption {
   @Topic(Heading.SEARCH)
-  @AppliesTo(ProtocolKind.JAVA_CLASS)
+  @AppliesTo({ProtocolKind.JAVA_CLASS, ProtocolKind.TLA_SPEC})
   @Option(
       names = "--symmetry",
       description =
-          "If you name a Java class that declares a symmetry: explore only one out of each set of "
-              + "equivalent states. Liveness properties are then not checked, and a comparison with a spec is refused "
+          "Explore only one out of each set of equivalent states, for a Java class that declares a "
+              + "symmetry, or in tern explore for a spec whose .cfg file has a SYMMETRY or a VIEW. "
+              + "Liveness properties are then not checked, and a class is not compared with a spec "
               + "(default: explore every state).")
   boolean wanted;
 
   ClassBinding applyTo(ClassBinding binding) {
+    return wanted ? binding.withSymmetry() : binding;
+  }
+
+  SpecBinding applyTo(SpecBinding binding) {
     return wanted ? binding.withSymmetry() : binding;
   }
 }

@@ -125,6 +125,9 @@ public abstract class ProtocolCommand extends BindingCommand {
   @Override
   public void refuseClassOptions() {
     refuseSpecOptions();
+    refuse(
+        List.of("--symmetry"),
+        "%s applies only to a protocol written in Java or TLA+; name a class or FILE.tla, or remove the option");
     super.refuseClassOptions();
   }
 

@@ -14,6 +14,7 @@ import tern.engine.explore.StateGraph;
 import tern.engine.explore.Stop;
 import tern.engine.reduce.StaleReduction;
 import tern.engine.run.LimitAdvice.Caller;
+import tern.engine.system.StateMachines;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.usercode.OptionalWork;
@@ -27,7 +28,7 @@ import tern.harness.Symmetric;
 /// | if | the reduction is |
 /// |---|---|
 /// | equal states were kept apart | to keep them from differing |
-/// | a spec's `SYMMETRY` or `VIEW` was left out | TLC |
+/// | a spec's `SYMMETRY` or `VIEW` was left out | symmetry, or TLC if it evaluates the spec |
 /// | a state has on average a message that its receiver would ignore | to drop stale messages |
 /// | the protocol is symmetric, or a group has like actors | symmetry |
 ///
@@ -81,10 +82,12 @@ public final class LimitAdviser<S> {
             "Keep equal states from differing: they differ in %s, so Tern searches their variants."
                 .formatted(it))
         .ifPresent(reductions::add);
-    if (!reductionsLeftOut.isEmpty()) {
-      reductions.add(
-          "Use TLC, which applies the %s that Tern leaves out."
-              .formatted(Plain.of(String.join(" and ", reductionsLeftOut))));
+    if (!reductionsLeftOut.isEmpty() && !graph.storesClasses()) {
+      var advice =
+          StateMachines.isNumbered(check.system())
+              ? "Add --symmetry, which applies the %s that this search has left out."
+              : "Use TLC, which applies the %s that Tern leaves out.";
+      reductions.add(advice.formatted(Plain.of(String.join(" and ", reductionsLeftOut))));
     }
     Optional<Ignored<S>> ignored =
         check.system() instanceof ActorSystem && !check.dropsStale()

@@ -67,11 +67,8 @@ final class ResultBuilder<S, E> {
     int count =
         PropertyLists.liveness(checked).size()
             + (int) graph.questions().stream().filter(plan.hasVerdict()).count();
-    boolean reliesOnSample = sample.states > 0 && graph.complete() && violations.size() < count;
-    if (reliesOnSample && !graph.provesSymmetry()) {
-      warnings.add(
-          Warning.note(
-              "the symmetry was tested on a sample, not proved; also check a small instance without it"));
+    if (graph.complete() && violations.size() < count) {
+      addNoteOnSymmetry(sample);
     }
     reportInterruption(liveness, sample);
     if (violations.isEmpty() && failure == null) {
@@ -90,6 +87,19 @@ final class ResultBuilder<S, E> {
             passes ? neverHappened() : List.of()),
         new LimitAdviser<>(plan, graph),
         failure);
+  }
+
+  /// Notes how far a property that holds rests on a symmetry.
+  private void addNoteOnSymmetry(SymmetryTest sample) {
+    if (sample.states > 0 && !graph.provesSymmetry()) {
+      warnings.add(
+          Warning.note(
+              "the symmetry was tested on a sample, not proved; also check a small instance without it"));
+    } else if (graph.storesClasses()) {
+      warnings.add(
+          Warning.note(
+              "the SYMMETRY or VIEW is assumed, not tested; also check a small instance without --symmetry"));
+    }
   }
 
   private List<Property<S>> unchecked(List<Property<S>> properties) {

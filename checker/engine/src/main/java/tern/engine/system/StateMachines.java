@@ -27,6 +27,11 @@ public final class StateMachines {
         && areGlobal(questions);
   }
 
+  /// Whether `system` has the form of a [NumberedMachine].
+  public static boolean isNumbered(NodeSystem<?, ?, ?, ?> system) {
+    return system instanceof Trusted it && it.numberedMachine() != null;
+  }
+
   /// Returns the numbered form of `system`, if it has one and all `questions` are about its global
   /// state.
   @SuppressWarnings("unchecked") // the form has the types of its system

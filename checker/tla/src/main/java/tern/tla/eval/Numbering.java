@@ -1,15 +1,12 @@
 package tern.tla.eval;
 
-import tern.tla.trace.ValueReader;
-import tern.tla.eval.value.Undefined;
-import tern.tla.wire.NameUse;
-import java.util.function.Supplier;
-import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Bool;
 import tern.checker.value.Fn;
@@ -22,8 +19,11 @@ import tern.tla.eval.value.Atom;
 import tern.tla.eval.value.FunVal;
 import tern.tla.eval.value.Pool;
 import tern.tla.eval.value.SetVal;
+import tern.tla.eval.value.Undefined;
 import tern.tla.eval.value.Val;
 import tern.tla.formula.ResolvedSpec;
+import tern.tla.trace.ValueReader;
+import tern.tla.wire.NameUse;
 
 /// Converts between the evaluator's numbers and the [Value]s of traces and of TLC. A `Value` has a
 /// string for a model value too; see [NameKinds]. Thread-safe.

@@ -1,6 +1,5 @@
 package tern.tla.eval;
 
-import tern.tla.eval.value.Undefined;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +10,7 @@ import java.util.Set;
 import tern.tla.eval.value.Atom;
 import tern.tla.eval.value.FunVal;
 import tern.tla.eval.value.SetVal;
+import tern.tla.eval.value.Undefined;
 import tern.tla.eval.value.Val;
 
 /// The group of permutations of model values that the set of a `SYMMETRY` generates. So

@@ -1,6 +1,5 @@
 package tern.tla.tlc;
 
-import tern.tla.wire.NameUse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +31,7 @@ import tern.tla.wire.ActionSignature;
 import tern.tla.wire.Condition;
 import tern.tla.wire.ExportRequest;
 import tern.tla.wire.Fault;
+import tern.tla.wire.NameUse;
 import tern.tla.wire.PropertyShape;
 import tern.tla.wire.ReplyKind;
 import tern.tla.wire.RequestKind;

@@ -1,6 +1,5 @@
 package tern.tla.child.values;
 
-import tern.tla.wire.NameUse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import tern.tla.child.tree.FaultException;
 import tern.tla.child.tree.SpecTree;
 import tern.tla.wire.Fault;
+import tern.tla.wire.NameUse;
 import tern.tla.wire.SpecLocation;
 import tla2sany.semantic.StringNode;
 import tlc2.value.impl.ModelValue;
