@@ -15,10 +15,10 @@ import tern.engine.fuzz.CampaignSettings;
 import tern.engine.fuzz.CampaignStatistics;
 import tern.engine.fuzz.CorpusDirectory;
 import tern.engine.fuzz.RemoteBatch;
-import tern.engine.run.FuzzFinding;
 import tern.engine.run.FuzzListener;
 import tern.engine.run.FuzzOutcome;
 import tern.engine.run.FuzzPlan;
+import tern.engine.run.FuzzReferee;
 import tern.engine.run.FuzzSearch;
 import tern.engine.run.FuzzedProtocol;
 import tern.engine.run.ReplayedSchedule;
@@ -250,7 +250,7 @@ public final class Fuzz<S, E> {
   /// Reports only the findings that a referee accepts. The run ends at the first that it rejects,
   /// and the [warnings][#warnedBy] must then say why.
   @Internal
-  public Fuzz<S, E> refereedBy(Predicate<FuzzFinding<?, ?>> referee) {
+  public Fuzz<S, E> refereedBy(FuzzReferee referee) {
     plan.referee = referee;
     return this;
   }

@@ -57,13 +57,19 @@ record CrossCheck(SpecEvaluator tlc, EvaluatorAlone own) {
 
   /// Requires that TLC allows each step of a trace.
   void trace(Path<SpecState, NamedCall> path) {
-    var sources = IntStream.range(0, path.length()).mapToObj(it -> path.state(it).variables());
-    var allowed = inBatches(sources.toList(), this::stepsOfTlc);
-    for (int i = 0; i < path.length(); i++) {
+    var ownSteps =
+        IntStream.range(0, path.length())
+            .filter(it -> own.steps(path.state(it).variables()).isPresent())
+            .boxed()
+            .toList();
+    var sources = ownSteps.stream().map(it -> path.state(it).variables()).toList();
+    var ofTlc = inBatches(sources, this::stepsOfTlc).iterator();
+    for (int i : ownSteps) {
       var step = path.steps().get(i);
       var taken = new Transition(step.event(), step.next().variables(), /* isCutOff= */ false);
-      if (allowed.get(i).stream().noneMatch(taken::isSameStep)) {
-        throw disagreement(path.state(i).variables(), step.event(), Set.of(taken), allowed.get(i));
+      var allowed = ofTlc.next();
+      if (allowed.stream().noneMatch(taken::isSameStep)) {
+        throw disagreement(path.state(i).variables(), step.event(), Set.of(taken), allowed);
       }
     }
   }
@@ -71,16 +77,24 @@ record CrossCheck(SpecEvaluator tlc, EvaluatorAlone own) {
   /// Requires that TLC also finds a property violated at the end of a trace.
   void violation(String name, Path<SpecState, NamedCall> path) {
     var last = path.last().variables();
-    var from = path.length() == 0 ? null : path.state(path.length() - 1).variables();
+    boolean isOfStart = name.endsWith(SpecSafety.INITIALLY) || path.length() == 0;
+    var from = isOfStart ? null : path.state(path.length() - 1).variables();
     var property = name.replace(SpecSafety.INITIALLY, "");
-    if (tlc.invariants().contains(name) && own.values(last).containsKey(name)) {
-      var value = tlc.service().values(List.of(name), last).getFirst();
-      requireSame(last, name, Value.of(false), value);
-    } else if (own.properties(from, last).containsKey(property)) {
+    if (own.properties(from, last).containsKey(property)) {
       var violated = tlc.service().violatedBy(List.of(property), from, last);
       requireSameProperties(from, last, Map.of(property, false), violated);
-    } else if (name.equals("NoDeadlock") && own.steps(last).isPresent()) {
-      requireSameSteps(last, Set.of(), stepsOfTlc(List.of(last)).getFirst());
+    } else {
+      violation(name, last);
+    }
+  }
+
+  /// Requires that TLC also finds a state to violate an invariant, or to be a deadlock.
+  void violation(String name, Value state) {
+    if (tlc.invariants().contains(name) && own.values(state).containsKey(name)) {
+      var value = tlc.service().values(List.of(name), state).getFirst();
+      requireSame(state, name, Value.of(false), value);
+    } else if (name.equals("NoDeadlock") && own.steps(state).isPresent()) {
+      requireSameSteps(state, Set.of(), stepsOfTlc(List.of(state)).getFirst());
     }
   }
 

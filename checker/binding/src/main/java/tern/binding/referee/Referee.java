@@ -82,6 +82,16 @@ public final class Referee {
         Map.entry(property, path), _ -> agrees(questions, state -> prefix(path, state)));
   }
 
+  /// Whether TLC agrees on a state that violates a property, if the steps to it are unknown.
+  public synchronized boolean confirms(String property, SpecState state) {
+    Consumer<CrossCheck> questions =
+        it -> {
+          it.violation(property, state.variables());
+          it.states(List.of(state.variables()));
+        };
+    return agrees(questions, _ -> Optional.empty());
+  }
+
   private static Optional<Path<Object, Object>> prefix(Path<Object, Object> path, SpecState end) {
     return IntStream.rangeClosed(0, path.length())
         .filter(it -> path.state(it).equals(end))

@@ -76,8 +76,10 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     this.machine = binding.machine();
     this.asked = machine.spec().properties().stream().filter(it -> !skips.covers(it)).toList();
     this.time = limits.time();
+    var taken = PropertyLists.names(machine.properties()); // a search needs distinct names
+    var candidates = asked.stream().filter(it -> !taken.contains(it)).toList();
     @SuppressWarnings("unchecked") // the binding's states are those of the spec
-    var whole = (List<Property<Object>>) (List<?>) machine.safety().whole(asked);
+    var whole = (List<Property<Object>>) (List<?>) machine.safety().whole(candidates);
     this.searchedProperties = whole;
     var names = PropertyLists.names(whole);
     this.omitted = machine.isReduced() ? beyondSteps() : List.of();
@@ -327,8 +329,8 @@ final class SpecCheck implements RunningCheck<Object, Object> {
 
     @Override
     public String summary(Paper paper, Detail detail) {
-      return DeclaredActions.lineOfUnused(unused).map(it -> it + "\n").orElse("")
-          + referee.lines().stream().map(it -> it + "\n").collect(joining())
+      return referee.lines().stream().map(it -> it + "\n").collect(joining())
+          + DeclaredActions.lineOfUnused(unused).map(it -> it + "\n").orElse("")
           + verdicts.summary(paper, detail);
     }
 

@@ -6,8 +6,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tern.binding.TraceView;
 import tern.binding.referee.Referee;
+import tern.checker.value.SpecState;
+import tern.engine.fuzz.UnrepeatedViolation;
 import tern.engine.run.FuzzFinding;
 import tern.engine.run.FuzzOutcome;
+import tern.engine.run.FuzzReferee;
 import tern.engine.shrink.Causes;
 import tern.engine.shrink.Shrinker;
 import tern.engine.shrink.Triage;
@@ -38,7 +41,7 @@ final class SpecFuzzTarget extends UserFuzzTarget {
             ? new Referee(machine, asked(skips), /* operators= */ List.of())
             : new Referee(
                 machine, /* properties= */ List.of(), new UserPredicate(spec, situation).operators);
-    var _ = fuzz().refereedBy(it -> confirms(it, situation.isEmpty() ? it.shrunk().name() : ""));
+    var _ = fuzz().refereedBy(new Rulings(/* seeksViolations= */ situation.isEmpty()));
     var _ = fuzz().warnedBy(() -> warnings(/* seeksViolations= */ situation.isEmpty()));
     long work = spec.machine().shrinkingWork();
     var _ =
@@ -49,18 +52,37 @@ final class SpecFuzzTarget extends UserFuzzTarget {
     return spec.machine().spec().properties().stream().filter(it -> !skips.covers(it)).toList();
   }
 
-  /// Whether TLC agrees with a finding. One that did not repeat has no states to recompute.
-  private boolean confirms(FuzzFinding<?, ?> finding, String property) {
-    boolean agrees =
-        !finding.isConfirmed() || referee.confirms(property, pathOf(finding.schedule()));
-    hasFinding |= agrees;
-    return agrees;
+  /// Puts each violation to the referee. A predicate that was searched for is no property.
+  private final class Rulings implements FuzzReferee {
+    private final boolean seeksViolations;
+
+    Rulings(boolean seeksViolations) {
+      this.seeksViolations = seeksViolations;
+    }
+
+    /// A finding that no replay has confirmed has no states to recompute.
+    @Override
+    public boolean confirms(FuzzFinding<?, ?> finding) {
+      var property = seeksViolations ? finding.shrunk().name() : "";
+      return noted(
+          !finding.isConfirmed() || referee.confirms(property, pathOf(finding.schedule())));
+    }
+
+    @Override
+    public boolean confirms(UnrepeatedViolation violation) {
+      return noted(referee.confirms(violation.name(), (SpecState) violation.state()));
+    }
+
+    private boolean noted(boolean agrees) {
+      hasFinding |= agrees;
+      return agrees;
+    }
   }
 
   /// Returns the warnings of a run that has ended, after TLC has recomputed the sample of a pass.
   private List<Warning> warnings(boolean seeksViolations) {
     if (!hasFinding) {
-      referee.review(List.of());
+      referee.review(spec.machine().walkedStates());
       referee.requireNoFailure();
     }
     var warnings = new ArrayList<>(referee.doubt().stream().toList());

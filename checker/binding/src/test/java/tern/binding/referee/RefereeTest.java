@@ -27,6 +27,7 @@ import tern.binding.CommandResult;
 import tern.binding.Detail;
 import tern.binding.spec.SpecMachine;
 import tern.binding.user.SpecBinding;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.value.Value;
 import tern.engine.report.Paper;
 import tern.engine.run.CheckListener;
@@ -217,6 +218,9 @@ final class RefereeTest {
             .withArray("properties")
             .valueStream()
             .noneMatch(it -> it.path("decided").asBoolean()));
+    var fuzzed = fuzz(mistaking(name, other, flaw, 3));
+    assertDiffers("differ on ", fuzzed.judgement());
+    assertEquals(List.of(), fuzzed.findings());
   }
 
   @Test
@@ -229,6 +233,14 @@ final class RefereeTest {
   }
 
   @Test
+  void aViolationWithoutATraceIsRecomputedInItsState() {
+    var machine = new SpecMachine(spec);
+    var referee = new Referee(machine, /* properties= */ List.of(), /* operators= */ List.of());
+    assertFalse(referee.confirms("Safe", machine.initial()));
+    assertTrue(referee.doubt().orElseThrow().text().contains("on Safe in the state"));
+  }
+
+  @Test
   void theErrorOfTlcIsReportedWithItsTrace() {
     var expected = explore(faithful("error", 3));
     var result = explore(mistaking("Risky", "Yes", "error", 3));
@@ -236,6 +248,7 @@ final class RefereeTest {
     assertEquals(expected.text(Paper.PLAIN, Detail.BRIEF), result.text(Paper.PLAIN, Detail.BRIEF));
     assertEquals(expected.judgement().reasonOfCommand(), result.judgement().reasonOfCommand());
     assertEquals(expected.json().get("error"), result.json().get("error"));
+    assertThrows(InvalidProtocolException.class, () -> fuzz(mistaking("Risky", "Yes", "error", 3)));
   }
 
   @Test

@@ -40,7 +40,7 @@ public final class FuzzPlan {
   public Function<Subject, Triage> triage =
       it -> new Triage(it, Causes.NONE, Shrinker.DEFAULT_STATES);
   public Predicate<String> isReported = _ -> true;
-  public Predicate<FuzzFinding<?, ?>> referee = _ -> true;
+  public FuzzReferee referee = FuzzReferee.NONE;
   public Predicate<CampaignStatistics> isOver = _ -> false;
   public Supplier<List<Warning>> otherWarnings = List::of;
   public RemoteBatch.@Nullable Workers workers;

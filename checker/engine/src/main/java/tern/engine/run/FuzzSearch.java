@@ -97,7 +97,10 @@ public final class FuzzSearch<S, E> {
     } else {
       afterError(error, Optional.of(List.of()));
     }
-    var unrepeated = campaign.unrepeated().stream().filter(it -> !isFound(it.name())).toList();
+    var unrepeated =
+        campaign.unrepeated().stream()
+            .filter(it -> !isFound(it.name()) && plan.referee.confirms(it))
+            .toList();
     boolean holds = findings.isEmpty() && unrepeated.isEmpty();
     var unreached =
         fuzzed.goals().stream().filter(it -> !seen.contains(it + CurrentViolations.GOAL)).toList();
@@ -244,7 +247,7 @@ public final class FuzzSearch<S, E> {
 
   private void report(ShrunkViolation shrunk, ReplayedSchedule<S, E> schedule) {
     var finding = new FuzzFinding<>(shrunk, schedule);
-    isOverruled = isOverruled || !plan.referee.test(finding);
+    isOverruled = isOverruled || !plan.referee.confirms(finding);
     if (!isOverruled) {
       listener.found(finding);
       findings.add(finding);
