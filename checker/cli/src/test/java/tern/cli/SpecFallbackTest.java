@@ -93,6 +93,35 @@ final class SpecFallbackTest {
   }
 
   @Test
+  void anAssertInAConstraintIsAViolationOfTheStep() throws IOException {
+    var definitions =
+        """
+        Init == x = 0 /\\ y = 0
+        Next == x' = x + 1 /\\ UNCHANGED y
+        Near == Assert(x < 3, "far")
+        """;
+    try (var spec = load(definitions, "CONSTRAINT Near")) {
+      var result = Check.of(new SpecMachine(spec)).run();
+      assertEquals(2, result.violations().getFirst().path().length());
+    }
+  }
+
+  @Test
+  void anErrorInAPropertyLeavesOnlyThatPropertyUndecided() throws IOException {
+    var definitions =
+        """
+        Init == x = 0 /\\ y = 0
+        Next == x' = (x + 1) % 6 /\\ UNCHANGED y
+        Low == x < 5
+        Listed == [][<<1, 2>>[x'] > 0]_x
+        """;
+    load(definitions, "INVARIANT Low PROPERTY Listed").close();
+    var output = MainTest.tern(1, "explore TMP/Own.tla", directory).out();
+    assertTrue(output.contains("TLC cannot check PROPERTY Listed: Own.tla:7"), output);
+    assertTrue(output.contains("1 violated; not decided: Listed\n"), output);
+  }
+
+  @Test
   void anEvaluationThatDoesNotEndStopsAtTheTimeLimit() throws IOException {
     var definitions =
         """

@@ -54,18 +54,23 @@ final class FalsePredicates {
 
   /// Whether a state is within the constraints. Spares the invariants if it can.
   boolean isWithinConstraints(int[] state) {
-    var constraints = spec.constraints;
     try {
-      for (int i = constraints.nextSetBit(0); i >= 0; i = constraints.nextSetBit(i + 1)) {
-        if (!evaluator.holds(spec.predicateCodes.get(i), state)) {
-          return false;
-        }
-      }
-      return true;
+      return isWithinByEvaluator(state);
     } catch (Undefined _) {
       testAll(state);
-      return !falses.intersects(constraints);
+      return !falses.intersects(spec.constraints);
     }
+  }
+
+  /// Like [#isWithinConstraints], but throws [Undefined] instead of asking TLC.
+  boolean isWithinByEvaluator(int[] state) {
+    var constraints = spec.constraints;
+    for (int i = constraints.nextSetBit(0); i >= 0; i = constraints.nextSetBit(i + 1)) {
+      if (!evaluator.holds(spec.predicateCodes.get(i), state)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /// Has TLC evaluate what the evaluator cannot in several states, with few requests.

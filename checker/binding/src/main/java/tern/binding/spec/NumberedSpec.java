@@ -54,6 +54,9 @@ public final class NumberedSpec {
   /// The indices of the [#properties] that a search checks, also on the steps that are cut off.
   volatile List<Integer> searchedProperties = List.of();
 
+  /// The names of those that TLC has failed to evaluate on a step.
+  final Set<String> failedProperties = ConcurrentHashMap.newKeySet();
+
   /// The group of the `SYMMETRY`.
   final Supplier<Permutations> permutations = Lazy.of(this::findPermutations);
 

@@ -6,6 +6,7 @@ import io.vavr.Lazy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -78,12 +79,28 @@ public final class SpecSafety {
             .filter(it -> isForSearch(all.get(it), searched, worker))
             .boxed()
             .toList();
-    return numbered.searchedProperties.stream().map(it -> ofSteps(all.get(it).name(), it)).toList();
+    return numbered.searchedProperties.stream().map(it -> ofSteps(numbered, it, worker)).toList();
   }
 
-  private Property<SpecState> ofSteps(String name, int index) {
+  /// Returns a property for a search. Only the steps of a trace are tested as values, so one worker
+  /// serves all threads.
+  private static Property<SpecState> ofSteps(NumberedSpec spec, int index, SpecWorker worker) {
+    BiPredicate<SpecState, SpecState> ofValues =
+        (from, to) -> {
+          synchronized (worker) {
+            return worker.holds(index, spec.numbers(from), spec.numbers(to));
+          }
+        };
     return Property.everyStep(
-        name, new StepTest<>(index, (from, to) -> !violatedBy(from, to).contains(name)));
+        spec.properties.get().get(index).name(), new StepTest<>(index, ofValues));
+  }
+
+  /// Returns those of the [#whole] properties that TLC has failed to evaluate on a step. The search
+  /// has taken them to hold there, so a run of TLC must check them.
+  public List<String> failed() {
+    return searched == null
+        ? List.of()
+        : spec.properties().stream().filter(searched.spec().failedProperties::contains).toList();
   }
 
   /// Whether a search is to check a property. TLC's run finds a violation or an error in an initial

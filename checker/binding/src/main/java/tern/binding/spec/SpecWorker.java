@@ -57,8 +57,7 @@ public final class SpecWorker implements NumberedMachine.Worker {
   // Steps.
 
   /// Returns the distinct steps from a state. Leaves out a step that an `ACTION_CONSTRAINT` cuts
-  /// off, unless it violates something. A step to a state outside a `CONSTRAINT` stays, and that
-  /// state is tested only once, however many steps lead there.
+  /// off, unless it violates something. A step to a state outside a `CONSTRAINT` stays.
   @Override
   public NumberedSteps steps(int[] state) {
     List<CutOff> cutOff;
@@ -90,13 +89,19 @@ public final class SpecWorker implements NumberedMachine.Worker {
     steps.clear();
     for (int i = 0; i < found.count(); i++) {
       found.copyState(i, steps.nextState());
-      if (allows(state, steps.nextState())) {
-        steps.add(found.event(i));
-      } else {
+      if (isCutOff(state, steps.nextState())) {
         cutOff.add(new CutOff(found.event(i), steps.nextState().clone()));
+      } else {
+        steps.add(found.event(i));
       }
     }
     return cutOff;
+  }
+
+  /// Whether only an `ACTION_CONSTRAINT` excludes a step. As for TLC, an error in a `CONSTRAINT`
+  /// belongs to the step, and not to its target.
+  private boolean isCutOff(int[] from, int[] to) {
+    return predicates.isWithinByEvaluator(to) && !allows(from, to);
   }
 
   private List<CutOff> findStepsOfTlc(int[] state) {
@@ -207,7 +212,7 @@ public final class SpecWorker implements NumberedMachine.Worker {
         int[] next = new int[spec.width()];
         for (int i = 0; i < found.count(); i++) {
           found.copyState(i, next);
-          var _ = allows(state, next);
+          var _ = isCutOff(state, next);
         }
       }
       return false;
@@ -243,9 +248,18 @@ public final class SpecWorker implements NumberedMachine.Worker {
     return names;
   }
 
+  /// Tests a property for a search, which goes on after an error; see [SpecSafety#failed].
   @Override
-  public boolean holds(int property, int[] from, int[] to) {
-    return holds(spec.properties.get().get(property), from, to);
+  public boolean holds(int index, int[] from, int[] to) {
+    var property = spec.properties.get().get(index);
+    try {
+      return spec.failedProperties.contains(property.name())
+          ? evaluator.holds(property.everyStep(), from, to)
+          : holds(property, from, to);
+    } catch (Undefined | InvalidProtocolException | TlcException _) {
+      spec.failedProperties.add(property.name());
+      return true;
+    }
   }
 
   /// Whether a step satisfies a property, or without `from` an initial state does.

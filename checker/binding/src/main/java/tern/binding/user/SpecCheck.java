@@ -151,7 +151,8 @@ final class SpecCheck implements RunningCheck<Object, Object> {
       temporal.close();
     }
     long maxStates = graph.complete() ? Long.MAX_VALUE : graph.size();
-    var answers = temporal.await(maxStates);
+    var answers = new LinkedHashMap<>(temporal.await(maxStates));
+    answers.putAll(checkFailed(searched, maxStates));
     var result = merge(confirmed, answers, /* beside= */ List.of());
     if (result.holds() && !asked.isEmpty()) {
       result =
@@ -165,6 +166,19 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     var advice = result.advice(LimitAdvice.Caller.COMMAND, reductions);
     var verdicts = new PropertyVerdicts<>(binding, result, this::view, advice);
     return new Verdicts(verdicts, asked, referee, unused);
+  }
+
+  /// Has TLC run on each property that the search could not evaluate, and has not found violated.
+  private Map<String, Answer> checkFailed(Result<Object, Object> searched, long maxStates) {
+    var violated = searched.violations().stream().map(Violation::property).toList();
+    var failed = machine.safety().failed().stream().filter(it -> !violated.contains(it)).toList();
+    if (failed.isEmpty()) {
+      return Map.of();
+    }
+    var left = time.minusNanos(System.nanoTime() - start);
+    try (var check = new TemporalCheck(machine.spec(), failed, left)) {
+      return check.await(maxStates);
+    }
   }
 
   /// Returns a result in which each violation that TLC does not confirm is undecided.
@@ -243,6 +257,8 @@ final class SpecCheck implements RunningCheck<Object, Object> {
     var unchecked = new ArrayList<>(result.decisions().unchecked());
     var violations = new ArrayList<>(result.violations());
     var undecided = new ArrayList<>(result.decisions().undecided());
+    checked.removeIf(it -> answers.containsKey(it.name())); // TLC has taken it over
+    undecided.removeAll(answers.keySet());
     var further = beside.stream().filter(it -> undecided.remove(it.property())).toList();
     violations.addAll(further);
     unreported.addAll(further);
