@@ -248,7 +248,7 @@ final class Calls {
     return operands;
   }
 
-  private Expr code(Argument argument) {
+  Expr code(Argument argument) {
     if (argument.code == null) {
       argument.code = translator.translate(argument.formula, argument.scope);
     }

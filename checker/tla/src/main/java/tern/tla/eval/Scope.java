@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tern.tla.formula.Formula;
-import tern.tla.formula.Symbol;
 
 /// What the names mean at one place of a spec.
 ///
@@ -18,12 +17,11 @@ record Scope(@Nullable Entry names, Instance instance, boolean isPrimed) {
 
   /// The root module, or a use of an instance. Its definitions see only its substitutions.
   ///
-  /// @param isPlain whether each substituted variable stands for a variable
   /// @param translations the code of its definitions so far
-  record Instance(@Nullable Entry names, boolean isPlain, Map<Object, Object> translations) {}
+  record Instance(@Nullable Entry names, Map<Object, Object> translations) {}
 
   static Scope root() {
-    var instance = new Instance(/* names= */ null, /* isPlain= */ true, new HashMap<>());
+    var instance = new Instance(/* names= */ null, new HashMap<>());
     return new Scope(/* names= */ null, instance, /* isPrimed= */ false);
   }
 
@@ -33,17 +31,8 @@ record Scope(@Nullable Entry names, Instance instance, boolean isPrimed) {
 
   /// Adds a substitution, which also applies within the definitions that are called from here.
   Scope substituting(Formula.Substitution substitution, Meaning meaning) {
-    boolean keepsVariable =
-        !isVariable(substitution.target())
-            || (substitution.replacement() instanceof Formula.Call it && isVariable(it.symbol()));
     var all = new Entry(substitution.target(), meaning, names);
-    return new Scope(
-        all, new Instance(all, instance.isPlain() && keepsVariable, new HashMap<>()), isPrimed);
-  }
-
-  private static boolean isVariable(Symbol symbol) {
-    return symbol instanceof Symbol.Variable
-        || (symbol instanceof Symbol.Local it && it.isVariable());
+    return new Scope(all, new Instance(all, new HashMap<>()), isPrimed);
   }
 
   Scope primed(boolean primed) {

@@ -143,9 +143,9 @@ final class Translator {
           Logic.and(
               List.of(translate(first, scope), Logic.not(unchanged(operands.getLast(), scope))));
       default ->
-          scope.instance().isPlain()
+          Renaming.isPlain(first, scope, calls)
               ? steps.enabled(translate(first, scope), primed)
-              : new Failure("ENABLED in an instance whose variables stand for expressions");
+              : new Failure("ENABLED in an instance that does not just rename variables");
     };
   }
 

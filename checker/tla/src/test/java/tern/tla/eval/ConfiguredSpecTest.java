@@ -24,7 +24,16 @@ final class ConfiguredSpecTest {
       VARIABLE x
       Margin == 1
       Room == Top + Margin - x
+      Free(A) == ENABLED (A /\\ x' = 0)
       Rises == [][x' > x]_x
+      ====
+      """;
+
+  private static final String PAIR =
+      """
+      ---- MODULE Pair ----
+      VARIABLES a, b
+      Apart == ENABLED (a' = 0 /\\ b' = 1)
       ====
       """;
 
@@ -38,6 +47,8 @@ final class ConfiguredSpecTest {
       Seven == 7
       Sum(a, b) == a + b
       Twice == INSTANCE Base WITH Top <- 2 * Top, x <- x + Top
+      Same == INSTANCE Base
+      Merged == INSTANCE Pair WITH a <- x, b <- x
       Down(n) == n
       Loop(n) == IF n = 0 THEN 0 ELSE Down(n - 1)
       Swaps == Permutations(Keys)
@@ -51,6 +62,9 @@ final class ConfiguredSpecTest {
       PerModule == Room
       Swapped == Twice!Room
       Circular == Down(x)
+      Renamed == Same!Free(Top > 0)
+      Mixed == Same!Free(x' = 1)
+      Shared == Merged!Apart
       Random == RandomElement({x})
 
       Below(n) == LET limit == n + 1 IN [](x < limit)
@@ -75,10 +89,22 @@ final class ConfiguredSpecTest {
   @Test
   void valuesReplacementsAndPropertiesMeanTheSame(@TempDir Path directory) throws IOException {
     Files.writeString(directory.resolve("Base.tla"), BASE);
+    Files.writeString(directory.resolve("Pair.tla"), PAIR);
     Files.writeString(directory.resolve("Root.cfg"), CONFIG);
     var root = Files.writeString(directory.resolve("Root.tla"), ROOT);
     var names =
-        List.of("Top", "Table", "Valued", "Replaced", "PerModule", "Swapped", "Circular", "Random");
+        List.of(
+            "Top",
+            "Table",
+            "Valued",
+            "Replaced",
+            "PerModule",
+            "Swapped",
+            "Circular",
+            "Renamed",
+            "Mixed",
+            "Shared",
+            "Random");
     try (var spec = SpecEvaluator.of(root, /* config= */ null, List.of(), TlcJar.bundled())) {
       var comparison = new Comparison(spec, names);
       for (int x = 0; x <= 3; x++) {
@@ -93,7 +119,7 @@ final class ConfiguredSpecTest {
       }
       assertEquals(Map.of(), comparison.differences);
       assertEquals(
-          List.of("Random", "Circular"),
+          List.of("Mixed", "Shared", "Random", "Circular"),
           comparison.refusals.stream()
               .map(it -> it.lines().toList().getFirst())
               .distinct()

@@ -31,6 +31,16 @@ public final class Inputs {
     return paths.isEmpty();
   }
 
+  public boolean hasVariable() {
+    return paths.stream().anyMatch(Inputs::hasVariable);
+  }
+
+  private static boolean hasVariable(Expr expr) {
+    return expr instanceof Path.Member it
+        ? hasVariable(it.parent) || hasVariable(it.key)
+        : expr instanceof Path.Variable;
+  }
+
   public boolean hasPrime() {
     for (Path path : paths) {
       if (path.isPrimed()) {
