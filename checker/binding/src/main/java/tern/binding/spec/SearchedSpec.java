@@ -31,6 +31,11 @@ record SearchedSpec(NumberedSpec spec, boolean isReduced)
   }
 
   @Override
+  public String actionOf(int event) {
+    return spec.numbering().actionName(event);
+  }
+
+  @Override
   public Worker worker() {
     return spec.worker();
   }

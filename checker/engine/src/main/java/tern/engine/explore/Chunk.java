@@ -76,7 +76,8 @@ final class Chunk {
     return expanded;
   }
 
-  /// Counts a step whose successor the worker has collected. `event` is the id of its event.
+  /// Counts a step whose successor the worker has collected. `event` is the id of its event, or for
+  /// a `NumberedMachine` that of its action.
   void countStep(int event) {
     countEvent(event);
     collected++;

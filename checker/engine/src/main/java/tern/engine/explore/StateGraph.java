@@ -400,7 +400,7 @@ public final class StateGraph<S, E> {
     var counts = new TreeMap<String, Long>();
     for (int event = 0; event < totals.stepsByEvent.length; event++) {
       if (totals.stepsByEvent[event] > 0) {
-        counts.merge(cache.action(event), totals.stepsByEvent[event], Long::sum);
+        counts.merge(countedAction(event), totals.stepsByEvent[event], Long::sum);
       }
     }
     return counts;
@@ -410,8 +410,13 @@ public final class StateGraph<S, E> {
   /// that was resumed, or that several processes have made, lacks some.
   public SortedMap<String, Integer> firstSources() {
     var sources = new TreeMap<String, Integer>();
-    totals.firstSources.forEach((event, it) -> sources.merge(cache.action(event), it, Math::min));
+    totals.firstSources.forEach((event, it) -> sources.merge(countedAction(event), it, Math::min));
     return sources;
+  }
+
+  /// Returns the action of the steps that the chunks have counted under an id.
+  private String countedAction(int id) {
+    return cache.numbered != null ? cache.numbered.action(id) : cache.action(id);
   }
 
   /// Returns the heap usage of each data structure of the exploration. The first three in the list

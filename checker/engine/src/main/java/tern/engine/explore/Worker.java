@@ -63,8 +63,8 @@ final class Worker<S, N, M, E> {
   /// @param isOverdue whether to leave the rest of the chunk unexpanded. It is asked only for a
   ///   user's protocol, and only after the first state.
   void expand(Chunk chunk, SleepSets sleepSets, SearchTask.Until until, BooleanSupplier isOverdue) {
-    var reduced = cache.reduced();
-    var collector = reduced == null ? new Collector(chunk) : classCollector(chunk, reduced);
+    var collector =
+        cache.numbered == null ? new Collector(chunk) : collectorOf(cache.numbered, chunk);
     successors.clear();
     for (int index = 0; index < chunk.assigned() && chunk.goalState == Chunk.NONE; index++) {
       int number = chunk.from + index;
@@ -205,17 +205,18 @@ final class Worker<S, N, M, E> {
     }
   }
 
-  /// Returns a visitor like a [Collector], which skips each successor whose class has a state in
-  /// the graph.
-  private Expander.Visitor classCollector(Chunk chunk, NumberedStates<S, E> reduced) {
+  /// Returns the counterpart of a [Collector] for a `NumberedMachine`. Under a reduction, it skips
+  /// each successor whose class has a state in the graph.
+  private Expander.Visitor collectorOf(NumberedStates<S, E> numbered, Chunk chunk) {
+    boolean isReduced = numbered.isReduced();
     return (event, fair, next, changed) -> {
       checkStep(next);
-      int classId = expander.successorClass();
-      if (reduced.firstOf(classId) == NumberedStates.NONE) {
-        chunk.countStep(event);
-        successors.add(next, changed, PairTable.pair(classId, event));
+      int classId = isReduced ? expander.successorClass() : 0;
+      if (isReduced && numbered.firstOf(classId) != NumberedStates.NONE) {
+        chunk.countSkippedStep(numbered.actionId(event));
       } else {
-        chunk.countSkippedStep(event);
+        chunk.countStep(numbered.actionId(event));
+        successors.add(next, changed, PairTable.pair(classId, event));
       }
     };
   }

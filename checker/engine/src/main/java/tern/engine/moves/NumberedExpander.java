@@ -72,7 +72,7 @@ final class NumberedExpander<S> {
           changed |= tree.ancestors(place);
         }
       }
-      visitor.step(states.eventId(steps.event(step)), /* fair= */ true, next, changed);
+      visitor.step(steps.event(step), /* fair= */ true, next, changed);
       System.arraycopy(cells, 0, next, 0, next.length);
     }
   }

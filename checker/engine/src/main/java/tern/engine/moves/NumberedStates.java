@@ -10,7 +10,7 @@ import tern.engine.store.VectorWriter;
 import tern.engine.system.NumberedMachine;
 
 /// The part of a [TransitionCache] that serves a [NumberedMachine]: its initial states, the ids of
-/// its events, and under a reduction the classes of its states. Thread-safe.
+/// its actions, and under a reduction the classes of its states. Thread-safe.
 public final class NumberedStates<S, E> {
   /// The result of [#firstOf] for a class of which no state is stored.
   public static final int NONE = IntArray.NO_ID;
@@ -24,14 +24,13 @@ public final class NumberedStates<S, E> {
   /// The number of the stored state of each class.
   private final IntArray firstStates = new IntArray();
 
-  /// The id of each event by its number. Unlike the numbers, the ids have no gaps.
-  private final IntArray eventIds = new IntArray();
+  private final Interner<String> actions = new Interner<>();
 
-  private final Interner<E> events;
+  /// The id of each event's action, by the number of the event.
+  private final IntArray actionIds = new IntArray();
 
-  NumberedStates(NumberedMachine<S, E> machine, Interner<E> events) {
+  NumberedStates(NumberedMachine<S, E> machine) {
     this.machine = machine;
-    this.events = events;
     this.keys = tree(machine.isReduced() ? machine.width() + 1 : 0);
     if (!machine.isReduced()) {
       starts.addAll(machine.initialVectors());
@@ -76,13 +75,19 @@ public final class NumberedStates<S, E> {
     return machine.state(Arrays.copyOf(cells, machine.width()));
   }
 
-  int eventId(int number) {
-    int id = eventIds.getId(number);
+  /// Returns the id of an event's action. A search counts steps by these ids, since the numbers of
+  /// events are large, and there may be as many as states.
+  public int actionId(int event) {
+    int id = actionIds.getId(event);
     if (id == IntArray.NO_ID) {
-      id = events.intern(machine.event(number));
-      eventIds.setId(number, id);
+      id = actions.intern(machine.actionOf(event));
+      actionIds.setId(event, id);
     }
     return id;
+  }
+
+  public String action(int actionId) {
+    return actions.value(actionId);
   }
 
   /// Finds the classes of states, for one thread.

@@ -239,7 +239,7 @@ public final class TransitionCache<S, N, M, E> {
     this.links = List.of();
     this.mergedValues = new MergedValues();
     this.ids = new IdTables<>(system, nodeCount, links, mergedValues, /* standIns= */ List.of());
-    this.numbered = new NumberedStates<>(machine, ids.events);
+    this.numbered = new NumberedStates<>(machine);
     this.tree = NumberedStates.tree(machine.width());
     // The rest is for nodes and channels.
     this.contents = ids.contents;
@@ -536,7 +536,7 @@ public final class TransitionCache<S, N, M, E> {
   }
 
   public E event(int id) {
-    return ids.events.value(id);
+    return numbered != null ? numbered.machine.event(id) : ids.events.value(id);
   }
 
   /// Returns an event's id, and assigns one if it has none.

@@ -23,6 +23,9 @@ public interface NumberedMachine<S, E> {
 
   E event(int number);
 
+  /// Returns the name of an event's action, without building the event.
+  String actionOf(int event);
+
   /// Whether a search is to keep only the first state of each [class][Worker#classify].
   boolean isReduced();
 

@@ -104,6 +104,11 @@ class NumberedMachineTest {
     }
 
     @Override
+    public String actionOf(int event) {
+      return "Up";
+    }
+
+    @Override
     public boolean isReduced() {
       return form == Form.REDUCED;
     }

@@ -70,6 +70,11 @@ public final class Numbering {
     return new ActionCall(((Str) items.getFirst()).text(), items.subList(1, items.size()));
   }
 
+  /// Returns the name of an [#action], without converting its parameters.
+  public String actionName(int event) {
+    return ((Atom) pool.get(event).function().result(0)).text();
+  }
+
   private Value convert(Val value) {
     if (value instanceof Atom atom) {
       return switch (atom.kind()) {
