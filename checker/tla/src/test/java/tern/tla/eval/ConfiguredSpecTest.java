@@ -69,6 +69,8 @@ final class ConfiguredSpecTest {
 
       Below(n) == LET limit == n + 1 IN [](x < limit)
       Each == \\A r \\in {[at |-> 1], [at |-> 5]} : Below(r.at)
+      Always(Holds(_)) == []Holds(x)
+      Passed == Always(LAMBDA n : n # 2)
       Moves == [](ENABLED Next)
       Refines == Twice!Rises /\\ Rises
       ====
@@ -77,7 +79,7 @@ final class ConfiguredSpecTest {
   private static final String CONFIG =
       """
       INIT Init NEXT Next SYMMETRY Swaps VIEW Table
-      PROPERTIES Each Moves Refines
+      PROPERTIES Passed Each Moves Refines
       CONSTANTS Top = 3 Keys = {k2, k1} Nil = Nil Cost(0) = 4 Cost(1) = 6
         Join <- Sum Nat <- Small Margin <- [Base] Seven Down <- Loop
       """;

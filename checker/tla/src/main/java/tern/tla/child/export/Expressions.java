@@ -58,7 +58,7 @@ final class Expressions {
       Formula meaning =
           switch (context.lookup(name)) {
             case LazyValue argument -> of(argument.expr, argument.con);
-            case SymbolNode _ -> new Formula.ForTlc("an operator as an argument of a property");
+            case SymbolNode operator -> operator(operator);
             case Object value -> literals.of(value);
           };
       bindings.add(new Substitution(symbols.of(name), meaning));
@@ -84,7 +84,7 @@ final class Expressions {
       case OpApplNode call when call.getOperator().getKind() == ASTConstants.BuiltInKind ->
           builtIn(call);
       case OpApplNode call -> call(call.getOperator(), all(call.getArgs()));
-      case OpArgNode it -> inScope(it.getOp(), new Formula.Operator(symbols.of(it.getOp())));
+      case OpArgNode it -> operator(it.getOp());
       case NumeralNode it when it.useVal() -> new Formula.Numeral(it.val());
       case StringNode it -> literals.text(it.getRep());
       case AtNode _ -> new Formula.OldValue();
@@ -106,6 +106,10 @@ final class Expressions {
 
   Formula call(SymbolNode name, List<Formula> arguments) {
     return inScope(name, new Formula.Call(symbols.of(name), arguments, name.getName().toString()));
+  }
+
+  private Formula operator(SymbolNode name) {
+    return inScope(name, new Formula.Operator(symbols.of(name)));
   }
 
   /// Defines a `LAMBDA` at the place of its use, where its free names are bound.
