@@ -16,7 +16,7 @@ final class SymmetryOption {
       names = "--symmetry",
       description =
           "Explore only one out of each set of equivalent states, for a Java class that declares a "
-              + "symmetry, or in tern explore for a spec whose .cfg file has a SYMMETRY or a VIEW. "
+              + "symmetry, or in tern explore for a spec that has a SYMMETRY or a VIEW. "
               + "Liveness properties are then not checked, and a class is not compared with a spec "
               + "(default: explore every state).")
   boolean wanted;
