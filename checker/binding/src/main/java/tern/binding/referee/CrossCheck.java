@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.binding.referee.EvaluatorAlone.Transition;
 import tern.binding.spec.SpecSafety;
+import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Path;
+import tern.engine.explore.StateGraph;
+import tern.engine.system.Question;
 import tern.checker.value.SpecState;
 import tern.checker.value.Value;
 import tern.tla.load.SpecEvaluator;
@@ -120,6 +123,54 @@ record CrossCheck(SpecEvaluator tlc, EvaluatorAlone own) {
           group.forEach(
               it -> requireSameProperties(from, it.getKey(), it.getValue(), violated.next()));
         });
+  }
+
+  /// Requires that a search has had the answers on which TLC has just agreed in one of its states.
+  /// The search has had other memos, so a fault in these would otherwise go unnoticed.
+  void search(StateGraph<Object, Object> graph, int number) {
+    var state = ((SpecState) graph.state(number)).variables();
+    requireKnown(graph, state, own.values(state));
+    var steps = own.steps(state).orElse(Set.of());
+    Set<Transition> stored = steps.isEmpty() ? Set.of() : storedSteps(graph, number);
+    for (var step : steps) {
+      if (step.isCutOff()) {
+        requireKnown(graph, step.next(), own.values(step.next()));
+      } else if (!stored.contains(step)) {
+        throw disagreement(state, step.action(), stored, steps);
+      }
+      var truths = new LinkedHashMap<String, Value>();
+      own.properties(state, step.next()).forEach((name, it) -> truths.put(name, Value.of(it)));
+      requireKnown(graph, state, truths);
+    }
+  }
+
+  /// Returns the steps from a state, up to the first whose successor the graph lacks.
+  private static Set<Transition> storedSteps(StateGraph<Object, Object> graph, int number) {
+    var steps = new LinkedHashSet<Transition>();
+    try {
+      graph.forEachStep(
+          number,
+          (action, next) -> {
+            var state = ((SpecState) graph.state(next)).variables();
+            steps.add(new Transition((NamedCall) action, state, /* isCutOff= */ false));
+          });
+    } catch (InvalidProtocolException ignored) {
+      // The caller reports that step.
+    }
+    return steps;
+  }
+
+  /// Requires that a search has found each property violated that is false in a state.
+  private static void requireKnown(
+      StateGraph<Object, Object> graph, Value state, Map<String, Value> values) {
+    if (values.containsValue(Value.of(false))) {
+      for (var verdict : graph.verdicts()) {
+        if (verdict.holds() && verdict.kind() != Question.Kind.REACH) {
+          var truth = values.getOrDefault(verdict.name(), Value.of(true));
+          requireSame(state, verdict.name(), Value.of(true), truth);
+        }
+      }
+    }
   }
 
   private void values(List<Value> states) {

@@ -104,17 +104,21 @@ public final class Referee {
     if (isWorthReviewing()) {
       var sample = GraphSample.of(graph, machine.predicates()::isWithinConstraints);
       var numbers = sample.keySet().stream().collect(toMap(sample::get, it -> it));
-      review(
-          List.copyOf(sample.values()),
-          state -> Optional.ofNullable(numbers.get(state)).map(graph::path));
-      isSampleWhole = sample.size() == graph.size() - graph.outside();
+      Consumer<CrossCheck> questions = about(List.copyOf(sample.values()));
+      if (!machine.isReduced()) { // a reduced graph has another state of a successor's class
+        questions = questions.andThen(it -> sample.keySet().forEach(n -> it.search(graph, n)));
+      }
+      if (agrees(questions, state -> Optional.ofNullable(numbers.get(state)).map(graph::path))) {
+        sampleSize = sample.size();
+        isSampleWhole = sample.size() == graph.size() - graph.outside();
+      }
     }
   }
 
   /// Has TLC recompute some distinct states of random walks.
   public synchronized void review(List<SpecState> sample) {
-    if (isWorthReviewing()) {
-      review(sample, _ -> Optional.empty());
+    if (isWorthReviewing() && agrees(about(sample), _ -> Optional.empty())) {
+      sampleSize = sample.size();
     }
   }
 
@@ -122,19 +126,15 @@ public final class Referee {
     return check != null && doubt == null && failure == null;
   }
 
-  private void review(
-      List<SpecState> sample, Function<SpecState, Optional<Path<Object, Object>>> paths) {
-    var starts = new HashSet<>(machine.initialStates());
-    Consumer<CrossCheck> questions =
-        it -> {
-          it.states(sample.stream().map(SpecState::variables).toList());
-          sample.stream()
-              .filter(starts::contains)
-              .forEach(start -> it.properties(/* from= */ null, List.of(start.variables())));
-        };
-    if (agrees(questions, paths)) {
-      sampleSize = sample.size();
-    }
+  /// Returns the questions about a sample.
+  private Consumer<CrossCheck> about(List<SpecState> sample) {
+    var states = new HashSet<>(sample);
+    return it -> {
+      it.states(sample.stream().map(SpecState::variables).toList());
+      machine.initialStates().stream()
+          .filter(states::contains)
+          .forEach(start -> it.properties(/* from= */ null, List.of(start.variables())));
+    };
   }
 
   /// Asks TLC some questions, and the first time also about the start.
