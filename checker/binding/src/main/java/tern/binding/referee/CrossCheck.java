@@ -19,10 +19,10 @@ import tern.binding.referee.EvaluatorAlone.Transition;
 import tern.binding.spec.SpecSafety;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Path;
-import tern.engine.explore.StateGraph;
-import tern.engine.system.Question;
 import tern.checker.value.SpecState;
 import tern.checker.value.Value;
+import tern.engine.explore.StateGraph;
+import tern.engine.system.Question;
 import tern.tla.load.SpecEvaluator;
 import tern.tla.trace.NamedCall;
 

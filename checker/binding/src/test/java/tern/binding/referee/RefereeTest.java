@@ -234,10 +234,15 @@ final class RefereeTest {
 
   /// As after a fault in a memo, the evaluator is wrong only during the search.
   @ParameterizedTest
-  @CsvSource({"Stride, Two, none, on Right", "Safe, Yes, unsafe, on Safe", "Safe, Yes, beyond, on Safe"})
+  @CsvSource({
+    "Stride, Two, none, on Right",
+    "Safe, Yes, unsafe, on Safe",
+    "Safe, Yes, beyond, on Safe"
+  })
   void theGraphMustHaveWhatTlcAgreesOn(String name, String other, String flaw, String expected) {
     var graph = mistaking(name, other, flaw, 3).check().run().graph();
-    var referee = new Referee(new SpecMachine(spec), /* properties= */ List.of(), /* operators= */ List.of());
+    var referee =
+        new Referee(new SpecMachine(spec), /* properties= */ List.of(), /* operators= */ List.of());
     referee.review(graph);
     assertTrue(referee.doubt().orElseThrow().text().contains(expected), referee.doubt()::toString);
   }

@@ -117,7 +117,7 @@ final class RandomSpec {
     var text =
         switch (kind) {
           // With k, it is not among the constants that TLC evaluates as it loads the spec.
-          case VALUE -> "<<k, %s>>".formatted(write(writer.anyType(), depth, "state", risky));
+          case VALUE -> "<<k, %s>>".formatted(write(valueType(), depth, "state", risky));
           case STEP ->
               "k = %d /\\ k' = k /\\ %s"
                   .formatted(k, write("Step", depth + 1, "state", "assignment", "step", risky));
@@ -128,6 +128,10 @@ final class RandomSpec {
                   .formatted(k, write("Start", depth, "assignment", "init"));
         };
     return new Case(kind, k, text, /* isSound= */ mode < 2);
+  }
+
+  private String valueType() {
+    return (random.nextInt(5) == 0 ? "Sorted " : "") + writer.anyType();
   }
 
   private String write(String type, int depth, String... sections) {
