@@ -3,6 +3,7 @@ package tern.tla.walk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.tla.eval.value.Atom;
 import tern.tla.eval.value.FunVal;
@@ -95,11 +96,11 @@ final class ArgumentBias {
   }
 
   /// Notes that the walk has taken this step, which may begin or end a bias.
-  void noteStep(List<Val> bound, FunVal call) {
+  void noteStep(Supplier<List<Val>> bound, FunVal call) {
     if (chosen != null) {
       chosen = --stepsLeft > 0 ? chosen : null;
     } else if (isBeginning) {
-      var all = arguments(bound, call);
+      var all = arguments(bound.get(), call);
       var processes = all.stream().filter(Argument::isModelValue).toList(); // by convention
       var candidates = processes.isEmpty() || random.nextBoolean() ? all : processes;
       chosen = candidates.isEmpty() ? null : candidates.get(random.nextInt(candidates.size()));

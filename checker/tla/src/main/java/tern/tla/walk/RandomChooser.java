@@ -25,11 +25,21 @@ abstract class RandomChooser implements Chooser {
 
   private final SplittableRandom random;
 
+  /// The elements that stand for bound names in the whole formula.
+  List<Val> constants = List.of();
+
   /// The elements that the enclosing quantifiers have bound, the outermost first.
-  final List<Val> bound = new ArrayList<>();
+  private final List<Val> bound = new ArrayList<>();
 
   RandomChooser(SplittableRandom random) {
     this.random = random;
+  }
+
+  /// Returns all elements that `\E` has chosen on the way to the current alternative.
+  List<Val> choices() {
+    var all = new ArrayList<>(constants);
+    all.addAll(bound);
+    return all;
   }
 
   /// Whether the search is to try no further alternative.

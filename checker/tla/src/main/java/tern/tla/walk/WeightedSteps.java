@@ -1,6 +1,6 @@
 package tern.tla.walk;
 
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntConsumer;
@@ -62,7 +62,7 @@ public final class WeightedSteps {
     this.random = random;
     this.weights = weights(SPREADS.getFirst());
     for (int part = 0; part < spec.actionCount(); part++) {
-      parts.add(spec.actionName(part), part);
+      var _ = parts.add(spec.actionName(part), part);
     }
   }
 
@@ -90,8 +90,7 @@ public final class WeightedSteps {
     search.run(
         walk,
         part -> {
-          search.bound.clear();
-          search.bound.addAll(spec.actionChoices(part));
+          search.constants = spec.actionChoices(part);
           evaluator.choose(walk.state, part, search);
         });
   }
@@ -100,7 +99,7 @@ public final class WeightedSteps {
   public void offer(WalkPrefix walk, List<ListedStep> steps, Judge judge) {
     var groups = new NameGroups();
     for (int i = 0; i < steps.size(); i++) {
-      groups.add(name(call(steps.get(i).event)), i);
+      var _ = groups.add(name(call(steps.get(i).event)), i);
     }
     var search = new Search(groups, judge);
     search.run(walk, i -> search.offer(steps.get(i).event, steps.get(i).state));
@@ -121,7 +120,11 @@ public final class WeightedSteps {
     private final Judge judge;
     private boolean passesCutOff;
 
+    /// The groups that may have a step which no pass has offered to the judge.
+    private final BitSet waiting = new BitSet();
+
     // The current attempt.
+    private int group;
     private String wanted = "";
     private int member;
     private Answer answer = Answer.REFUSED;
@@ -137,38 +140,38 @@ public final class WeightedSteps {
     ///
     /// @param attempt offers the steps of a member to this search
     void run(WalkPrefix walk, IntConsumer attempt) {
+      waiting.set(0, groups.size());
       if (bias != null) {
         bias.beforeStep(walk.length);
       }
-      if (bias != null && bias.isActive()) {
-        if (pass(attempt) == Answer.ACCEPTED) {
-          return;
-        }
+      if (bias != null && bias.isActive() && !pass(attempt)) {
         bias.end();
       }
-      if (pass(attempt) == Answer.CUT_OFF) {
-        passesCutOff = true;
-        var _ = pass(attempt);
+      while (answer != Answer.ACCEPTED && !waiting.isEmpty()) {
+        passesCutOff = !pass(attempt);
       }
     }
 
-    /// Tries each name, and begins again if that has shown further names.
-    private Answer pass(IntConsumer attempt) {
-      int known = groups.memberships();
+    /// Tries each waiting group, and returns whether a step is accepted.
+    private boolean pass(IntConsumer attempt) {
       double[] left = new double[groups.size()];
-      Arrays.setAll(left, i -> weights.of(groups.name(i)));
-      var result = Answer.REFUSED;
-      for (int tried = 0; tried < left.length && result != Answer.ACCEPTED; tried++) {
-        tryGroup(drawAndRemove(left), attempt);
+      for (int i = waiting.nextSetBit(0); i >= 0; i = waiting.nextSetBit(i + 1)) {
+        left[i] = weights.of(groups.name(i));
+      }
+      int count = waiting.cardinality();
+      waiting.clear();
+      for (int tried = 0; tried < count && answer != Answer.ACCEPTED; tried++) {
+        group = drawAndRemove(left);
+        tryGroup(attempt);
         if (answer == Answer.CUT_OFF) {
           weights.lower(wanted, PENALTY);
+          waiting.set(group);
         }
-        result = answer == Answer.REFUSED ? result : answer;
       }
-      return result != Answer.ACCEPTED && groups.memberships() > known ? pass(attempt) : result;
+      return answer == Answer.ACCEPTED;
     }
 
-    private void tryGroup(int group, IntConsumer attempt) {
+    private void tryGroup(IntConsumer attempt) {
       wanted = groups.name(group);
       answer = Answer.REFUSED;
       List<Integer> members = groups.members(group);
@@ -190,21 +193,24 @@ public final class WeightedSteps {
       if (action.equals(wanted)) {
         return true;
       }
-      groups.add(action, member);
+      groups.add(action, member).ifPresent(waiting::set);
       return false;
     }
 
     @Override
     public void offer(int event, int[] state) {
       var call = call(event);
-      if (!wants(name(call)) || (bias != null && bias.postpones(bound, call))) {
+      if (!wants(name(call))) {
+        return;
+      } else if (bias != null && bias.isActive() && bias.postpones(choices(), call)) {
+        waiting.set(group);
         return;
       }
       answer = judge.judge(wanted, state);
       if (answer == Answer.CUT_OFF && passesCutOff) {
         answer = Answer.REFUSED;
       } else if (answer == Answer.ACCEPTED && bias != null) {
-        bias.noteStep(bound, call);
+        bias.noteStep(this::choices, call);
       }
     }
   }
