@@ -21,11 +21,11 @@ record ExploreBench(Path home, TlcJar tlc, Consumer<String> print) {
   private static final Duration TLC_TIME = Duration.ofHours(1);
 
   /// The models of the geometric mean, for each of which TLC needs under a minute.
-  static final List<Model> MEDIUM =
+  private static final List<Model> MEDIUM =
       List.of(
           new Model(
               "checker/tools/src/main/tla/KRaft.tla",
-              "N = 2 MaxEpoch = 3 MaxLog = 2",
+              "N = 2 MaxEpoch = 2 MaxLog = 2",
               "INIT Init NEXT Next CONSTRAINT Bound INVARIANTS OneLeader CommitsAgree"),
           new Model(
               "checker/examples/src/main/tla/TwoPhase.tla",
@@ -33,15 +33,15 @@ record ExploreBench(Path home, TlcJar tlc, Consumer<String> print) {
               "INIT Init NEXT Next INVARIANT Consistent"),
           new Model(
               "checker/examples/src/main/tla/Paxos.tla",
-              "proposers = 3 acceptors = 3 skipsFirstPhase = FALSE",
+              "proposers = 2 acceptors = 4 skipsFirstPhase = FALSE",
               "INIT Init NEXT Next INVARIANT Agreement"));
 
   /// A model for which TLC needs minutes, so that the start of the JVMs hardly counts.
-  static final Model LARGE =
+  private static final Model LARGE =
       new Model(
-          "checker/examples/src/main/tla/TwoPhase.tla",
-          "managers = 8 crashes = 1 commitsOnMajority = FALSE",
-          "INIT Init NEXT Next INVARIANT Consistent");
+          "checker/examples/src/main/tla/Paxos.tla",
+          "proposers = 3 acceptors = 3 skipsFirstPhase = FALSE",
+          "INIT Init NEXT Next INVARIANT Agreement");
 
   /// A model that shows the cost of the start alone.
   static final Model TINY =
