@@ -1,5 +1,6 @@
 package tern.binding.referee;
 
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -36,6 +37,8 @@ final class EvaluatorAlone {
   private final Map<String, Code> formulas = new LinkedHashMap<>();
   private final List<String> properties;
   private final IdentityHashMap<Formula, Code> codes = new IdentityHashMap<>();
+  private final Map<Integer, NamedCall> actions = new HashMap<>();
+  private final Map<Value, Optional<Set<Transition>>> knownSteps = new HashMap<>();
 
   /// A step of an action.
   ///
@@ -115,6 +118,10 @@ final class EvaluatorAlone {
 
   /// Returns all steps from a state.
   Optional<Set<Transition>> steps(Value state) {
+    return knownSteps.computeIfAbsent(state, this::findSteps);
+  }
+
+  private Optional<Set<Transition>> findSteps(Value state) {
     int[] from = numbering.numbers(state);
     return ifDefined(() -> {
       var successors = evaluator.successors(from);
@@ -122,7 +129,9 @@ final class EvaluatorAlone {
       for (int i = 0; i < successors.count(); i++) {
         int[] to = new int[from.length];
         successors.copyState(i, to);
-        var action = SpecMachine.call(numbering.action(successors.event(i)));
+        var action =
+            actions.computeIfAbsent(
+                successors.event(i), it -> SpecMachine.call(numbering.action(it)));
         steps.add(new Transition(action, numbering.state(to), isCutOff(from, to)));
       }
       return steps;

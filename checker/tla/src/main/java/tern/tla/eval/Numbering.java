@@ -30,6 +30,10 @@ import tern.tla.wire.NameUse;
 public final class Numbering {
   private final Pool pool;
   private final List<String> variables;
+
+  /// A record with the position of each variable, whose domain all states share.
+  private final Value positions;
+
   private final NameKinds kinds;
   private final Map<Integer, Value> values = new ConcurrentHashMap<>();
   private final Map<Value, Val> partsOfStates = new ConcurrentHashMap<>();
@@ -37,6 +41,9 @@ public final class Numbering {
   Numbering(ResolvedSpec spec, Pool pool) {
     this.pool = pool;
     this.variables = spec.variables();
+    Map<String, Value> fields = new HashMap<>();
+    variables.forEach(it -> fields.put(it, Value.of(fields.size())));
+    this.positions = Value.record(fields);
     this.kinds = new NameKinds(pool, spec.modelValues());
   }
 
@@ -57,12 +64,16 @@ public final class Numbering {
   ///
   /// @throws tern.tla.tlc.TlcException if states have both a model value and the string of its name
   public Value state(int[] state) {
-    Map<String, Value> fields = new HashMap<>();
-    for (int i = 0; i < variables.size(); i++) {
-      kinds.note(pool.get(state[i]), /* isKey= */ false);
-      fields.put(variables.get(i), value(state[i]));
+    if (!(positions instanceof Fn fields)) {
+      return positions; // there is no variable
     }
-    return Value.record(fields);
+    List<Value> parts = new ArrayList<>(fields.size());
+    for (Value position : fields.values()) {
+      int number = state[((Int) position).number()];
+      kinds.note(pool.get(number), /* isKey= */ false);
+      parts.add(value(number));
+    }
+    return fields.withValues(parts);
   }
 
   public ActionCall action(int event) {
