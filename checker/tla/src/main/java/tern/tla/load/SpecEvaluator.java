@@ -45,6 +45,9 @@ public final class SpecEvaluator implements AutoCloseable {
 
   private @Nullable List<PropertyShape> shapes;
 
+  /// Whether the spec has been [#resolved] for Tern's evaluator, which leaves TLC little to do.
+  private volatile boolean isResolved;
+
   private record Running(TlcInput input, SpecService service) {}
 
   public SpecEvaluator(Path module, ConfigFile config, List<Path> library, TlcJar tlc) {
@@ -170,6 +173,7 @@ public final class SpecEvaluator implements AutoCloseable {
     if (!tlc.isBundledVersion()) {
       return Optional.empty();
     }
+    isResolved = true;
     var names = Stream.of(invariants(), constraints(), furtherNames).flatMap(List::stream).toList();
     var request = new ExportRequest(names, properties(), nameOf("SYMMETRY"), nameOf("VIEW"));
     return Optional.of(service().resolved(request));
@@ -260,7 +264,9 @@ public final class SpecEvaluator implements AutoCloseable {
     if (running == null) {
       var input = new TlcInput(module, library, tlc);
       try {
-        var service = SpecService.open(tlc, input.spec(config.without(ConfigFile.IGNORED)), 1);
+        var spec = input.spec(config.without(ConfigFile.IGNORED));
+        var service =
+            isResolved ? SpecService.openForFewRequests(tlc, spec) : SpecService.open(tlc, spec, 1);
         var values = new ValueModules(config);
         service.rewordFaults(it -> new VersionAdvice(module, tlc).addTo(values.translate(it)));
         running = new Running(input, service);
