@@ -153,7 +153,7 @@ final class SpecWalks implements SelfWalking.Series<SpecState> {
     long begin = System.nanoTime();
     while (batch.steps < steps
         && batch.suspect == null
-        && !isRepetitive()
+        && (batch.steps == 0 || !isRepetitive())
         && System.nanoTime() - begin < BATCH_NANOS) {
       var from = walk;
       walk = null;
