@@ -22,7 +22,9 @@ public final class Functions {
 
   /// Returns `[function EXCEPT !path = value]`, in whose value `old` stands for `@`.
   public static Expr except(Expr function, List<Expr> path, Path.Local old, Expr value) {
-    List<Expr> parts = new ArrayList<>(List.of(function));
+    List<Expr> parts = new ArrayList<>();
+    // Only the result of the last update is worth a memo.
+    parts.add(function instanceof Memo memo && memo.body instanceof Except ? memo.body : function);
     parts.addAll(path);
     Inputs inputs = Inputs.of(Expr.array(parts)).and(value.inputs().outside(List.of(old)));
     parts.add(value);
