@@ -39,10 +39,6 @@ public final class NumberedSteps {
     return states[step];
   }
 
-  public void copyState(int step, int[] into) {
-    System.arraycopy(states[step], 0, into, 0, width);
-  }
-
   public void clear() {
     while (count > 0) {
       table[slots[--count]] = 0;
