@@ -271,7 +271,7 @@ final class SpecAsProtocolTest {
   @Test
   void optionsAndCommandsThatDoNotApplyAreRefused() {
     assertPrints(2, "sets no constant most, did you mean Most", "explore", spec, "--set", "most=1");
-    assertPrints(2, "--symmetry does not apply", "explore", spec, "--symmetry");
+    assertPrints(2, "--symmetry needs a SYMMETRY or a VIEW", "explore", spec, "--symmetry");
     assertPrints(2, "--drop-stale does not apply", "explore", spec, "--drop-stale");
     assertPrints(
         2, "--config applies only to a TLA\\+ spec", "explore", "cancel", "--config", spec);

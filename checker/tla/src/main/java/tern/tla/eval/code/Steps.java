@@ -2,6 +2,7 @@ package tern.tla.eval.code;
 
 import java.util.List;
 import tern.tla.eval.value.Atom;
+import tern.tla.eval.value.Order;
 import tern.tla.eval.value.SetVal;
 import tern.tla.eval.value.Undefined;
 import tern.tla.eval.value.Val;
@@ -354,8 +355,9 @@ public final class Steps {
       for (long both = before & variables; both != 0; both &= both - 1) {
         int variable = Long.numberOfTrailingZeros(both);
         if (frame.next[variable] != frame.now[variable]) {
-          if (frame.needsOnlyTruth()) {
-            return false;
+          if (frame.needsOnlyTruth()) { // the comparison fails if the types differ
+            return Order.equal(
+                frame.pool.get(frame.next[variable]), frame.pool.get(frame.now[variable]));
           }
           throw new Undefined("an UNCHANGED variable that has changed"); // TLC may warn
         }
