@@ -41,10 +41,11 @@ final class RefusedSpecTest {
         Stabilises(P) == <>[]P
         Passed == Stabilises(x = 3)
         Labelled == Top:: []<>(x = 3)
-        Stays(n) == x # n /\\ [][x' # n]_x
+        Stays(n) == x # n /\\ [][x' # n]_x /\\ <>(x = 3)
         Each == \\A n \\in {7, 8} : Stays(n)
         """;
-    var lines = explore(2, definitions, "PROPERTIES Passed Labelled Each").lines().toList();
+    var output = explore(2, definitions, "PROPERTIES Passed Labelled Each");
+    var lines = output.lines().filter(it -> it.contains("PROPERTY")).toList();
     var inline = "without labels and without operators that have parameters" + CURRENT;
     assertHas("PROPERTY Passed", lines.get(0));
     assertHas(inline, lines.get(0));

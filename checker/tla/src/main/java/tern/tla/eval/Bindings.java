@@ -29,7 +29,7 @@ final class Bindings {
     return switch (formula.binder()) {
       case EXISTS -> nested(formula, scope, Loops::exists, Loops::exists);
       case FOR_ALL -> nested(formula, scope, Loops::forAll, Loops::forAll);
-      case IMAGE -> nested(formula, scope, Loops::union, Loops::image);
+      case IMAGE -> nested(formula, scope, Loops::unionOfImage, Loops::image);
       case CHOOSE -> nested(formula, scope, Loops::choose, Loops::choose);
       case FILTER -> single(formula.bounds(), formula.body(), scope, scope, Loops::filter);
       case FUNCTION -> single(formula.bounds(), formula.body(), scope, scope, Loops::function);
@@ -37,8 +37,8 @@ final class Bindings {
   }
 
   /// Translates `UNION {body : x \in S}`.
-  Expr union(Formula.Binding image, Scope scope) {
-    return nested(image, scope, Loops::union, Loops::union);
+  Expr unionOfImage(Formula.Binding image, Scope scope) {
+    return nested(image, scope, Loops::unionOfImage, Loops::unionOfImage);
   }
 
   Expr recursiveFunction(Formula.RecursiveFunction formula, Scope scope) {

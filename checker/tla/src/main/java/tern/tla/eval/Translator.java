@@ -157,7 +157,7 @@ final class Translator {
   /// `UNION {[1..n -> S] : n \in T}`.
   private Expr union(Formula sets, Scope scope) {
     if (sets instanceof Formula.Binding it && it.binder() == Formula.Binder.IMAGE) {
-      return bindings.union(it, scope);
+      return bindings.unionOfImage(it, scope);
     } else if (sets instanceof Formula.Call it && it.symbol() == Primitive.SET) {
       return Library.unionOf(translateAll(it.arguments(), scope));
     }

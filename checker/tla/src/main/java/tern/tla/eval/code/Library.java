@@ -44,8 +44,8 @@ public final class Library {
       case IN -> new Logic.In(x[0], x[1]);
       case NOT_IN -> Logic.not(caches.around(new Logic.In(x[0], x[1])));
       case SUBSET_OF -> new Logic.SubsetOf(x[0], x[1]);
-      case CUP -> binary(2 * ALLOCATION, x, Sets::union);
-      case CAP -> binary(2 * ALLOCATION, x, Sets::intersection);
+      case CUP -> binary(2 * ALLOCATION, x, Sets::cup);
+      case CAP -> binary(2 * ALLOCATION, x, Sets::cap);
       case SET_MINUS -> binary(2 * ALLOCATION, x, Sets::difference);
       case POWER_SET -> unary(ALLOCATION, x[0], Sets::subsets);
       case UNION -> unary(LOOP, x[0], Sets::unionOf);

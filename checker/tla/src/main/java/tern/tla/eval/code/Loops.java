@@ -84,7 +84,7 @@ public final class Loops {
   }
 
   /// Returns `UNION {body : name \in set}`, without listing or sorting the inner sets.
-  public static Expr union(Range range, Expr body) {
+  public static Expr unionOfImage(Range range, Expr body) {
     return new Loop(range, body) {
       @Override
       public Val eval(Env env) {

@@ -67,7 +67,8 @@ public final class Sets {
     return true;
   }
 
-  public static Val union(Val a, Val b) {
+  /// Returns `a \cup b`.
+  public static Val cup(Val a, Val b) {
     return a instanceof SetVal s && b instanceof SetVal t
         ? merge(s, t)
         : new LazySet.Union(a.requireSet(), b.requireSet());
@@ -87,7 +88,8 @@ public final class Sets {
     return mergeAll(sets.set().elements);
   }
 
-  public static Val intersection(Val a, Val b) {
+  /// Returns `a \cap b`.
+  public static Val cap(Val a, Val b) {
     return b instanceof SetVal && a instanceof LazySet
         ? filter(b, a::contains)
         : filter(a, b.requireSet()::contains);
