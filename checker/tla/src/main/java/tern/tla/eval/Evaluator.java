@@ -26,7 +26,7 @@ public final class Evaluator {
 
   /// Returns the steps from a state, in the order of the next-state relation.
   public Successors successors(int[] state) {
-    return search(spec.next, 0, spec.next.length, frame.beginSearch(state, null));
+    return search(spec.actions, 0, spec.actions.length, frame.beginSearch(state, null));
   }
 
   /// Returns the steps of [one part][TranslatedSpec#actionCount] of the relation.

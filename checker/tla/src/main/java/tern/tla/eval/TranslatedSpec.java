@@ -39,7 +39,6 @@ public final class TranslatedSpec {
 
   final Step init;
   final Step[] actions;
-  final Step[] next;
 
   private TranslatedSpec(ResolvedSpec spec) {
     this.spec = spec;
@@ -50,7 +49,6 @@ public final class TranslatedSpec {
     this.parts = Actions.of(spec.next(), root, translator);
     this.actions =
         parts.stream().map(it -> translator.steps.search(it.code())).toArray(Step[]::new);
-    this.next = translator.steps.combine(List.of(actions), translator.unprimed);
   }
 
   /// Translates the initial predicate and the next-state relation.

@@ -35,7 +35,7 @@ final class Translator {
   final Bindings bindings = new Bindings(this);
 
   private final Pool pool;
-  final List<Path.Variable> unprimed = new ArrayList<>();
+  private final List<Path.Variable> unprimed = new ArrayList<>();
   private final List<Path.Variable> primed = new ArrayList<>();
   private final Callers enabling = new Callers(Primitive.ENABLED);
   private int expressions;

@@ -59,11 +59,6 @@ public final class Inputs {
     return true;
   }
 
-  /// Whether there are inputs, and one path determines them all.
-  boolean areWithin(Path outer) {
-    return !isEmpty() && with(outer).isSameAs(outer.inputs());
-  }
-
   boolean isSameAs(Inputs other) {
     return paths.size() == other.paths.size() && paths.containsAll(other.paths);
   }

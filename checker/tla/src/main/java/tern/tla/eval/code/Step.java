@@ -7,9 +7,4 @@ public abstract class Step {
 
   /// Runs the rest of the action, and returns whether it has found a successor.
   public abstract boolean run(Env env);
-
-  /// Returns the condition that this step tests before anything else; `TRUE` if it has none.
-  Expr firstGuard() {
-    return Constant.TRUE;
-  }
 }

@@ -29,11 +29,6 @@ public final class Steps {
     return link(action, new Collect());
   }
 
-  /// Returns searches that together find the successors of all these, in the same order.
-  public Step[] combine(List<Step> searches, List<Path.Variable> unprimed) {
-    return Dispatch.of(searches, unprimed, caches);
-  }
-
   /// Returns `ENABLED action`.
   ///
   /// @param primed all primed variables, which `ENABLED` binds
@@ -154,11 +149,6 @@ public final class Steps {
     @Override
     public boolean run(Env env) {
       return (env.frame.needsOnlyTruth() ? test : exhaustive).test(env) && then.run(env);
-    }
-
-    @Override
-    Expr firstGuard() {
-      return exhaustive;
     }
   }
 
@@ -382,11 +372,6 @@ public final class Steps {
     public boolean run(Env env) {
       return then.run(shared.bind(env));
     }
-
-    @Override
-    Expr firstGuard() {
-      return shared.bindIn(then.firstGuard());
-    }
   }
 
   private static final class Name extends Step {
@@ -416,11 +401,6 @@ public final class Steps {
       frame.naming = outer;
       frame.namingScope = outerScope;
       return isFound;
-    }
-
-    @Override
-    Expr firstGuard() {
-      return then.firstGuard();
     }
   }
 
