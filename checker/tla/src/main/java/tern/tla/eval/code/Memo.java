@@ -1,5 +1,6 @@
 package tern.tla.eval.code;
 
+import tern.engine.store.SlowPath;
 import tern.tla.eval.value.Val;
 
 /// Remembers an expression's value for each combination of its inputs. Each thread has a
@@ -60,6 +61,10 @@ final class Memo extends Expr {
   }
 
   private Val compute(MemoTable table, Env env) {
+    return SlowPath.call(() -> computeAndRemember(table, env));
+  }
+
+  private Val computeAndRemember(MemoTable table, Env env) {
     int[] key = table.copyOfKey(); // the body may come back to this memo
     Val value = body.eval(env);
     if (!value.isConcrete()) {

@@ -2,12 +2,17 @@ package tern.tla.eval.code;
 
 import java.util.Arrays;
 
-/// A hash table from the numbers of some inputs to the number of a value.
+/// A cache from the numbers of some inputs to the number of a value. Each key has one row, and
+/// displaces the key that was there. A search asks about similar states in a row, so even a small
+/// table finds most keys.
 final class MemoTable {
-  private static final int MAX_WORDS = 1 << 21;
+  /// The most rows of a table for each unit of its expression's cost, and the most of any table.
+  private static final int ROWS_PER_COST = 256;
 
-  /// The number of rows from which a table must show that it pays.
-  private static final int TRIAL_ROWS = 1 << 12;
+  private static final int MAX_ROWS = 1 << 19;
+
+  /// The number of misses after which a table must show that it pays.
+  private static final int TRIAL_MISSES = 1 << 12;
 
   /// The rough cost of adding a row, and the most that a hit is taken to save.
   private static final int MISS_COST = 100;
@@ -20,6 +25,7 @@ final class MemoTable {
   private final Path[] parameters;
 
   private final int saving;
+  private final int maxRows;
   private final Frame frame;
 
   /// The key that was last looked for.
@@ -29,7 +35,6 @@ final class MemoTable {
   private int[] rows;
 
   private int mask = 7;
-  private int size;
   private long lookups;
   private long misses;
   private boolean isAbandoned;
@@ -42,6 +47,8 @@ final class MemoTable {
     this.frame = frame;
     this.key = new int[this.inputs.length];
     this.rows = new int[(key.length + 1) * (mask + 1)];
+    // Rows with one key are in the order of the search, so even many of them are cheap to reach.
+    this.maxRows = key.length == 1 ? MAX_ROWS / 2 : Math.min(cost * ROWS_PER_COST, MAX_ROWS);
   }
 
   /// Whether the table is in use, and all its inputs can be read now.
@@ -56,61 +63,64 @@ final class MemoTable {
 
   /// Returns the number for the current values of the inputs, or 0.
   int find(Env env) {
+    int hash = 0;
     for (int i = 0; i < key.length; i++) {
       key[i] = inputs[i].peekNumber(env);
+      hash = mix(hash, key[i]);
     }
     lookups++;
-    return rows[rowOf(key, 0)];
+    int row = rowOf(hash);
+    for (int i = 0; i < key.length; i++) {
+      if (rows[row + 1 + i] != key[i]) {
+        return 0;
+      }
+    }
+    return rows[row];
   }
 
   int[] copyOfKey() {
     return key.clone();
   }
 
-  /// Returns the start of the row for the key that begins at `words[from]`, or of a free row.
-  private int rowOf(int[] words, int from) {
-    int hash = 0;
-    for (int i = 0; i < key.length; i++) {
-      hash = (hash + words[from + i]) * 0x9E3779B1;
-    }
-    for (int slot = hash ^ (hash >>> 15); ; slot++) {
-      int row = (slot & mask) * (key.length + 1);
-      if (rows[row] == 0 || hasKey(row, words, from)) {
-        return row;
-      }
-    }
+  /// Adds a number to a hash. The last number is not scrambled, so that values which the search has
+  /// found at about the same time have rows that are close together.
+  private static int mix(int hash, int number) {
+    int mixed = hash * 0x9E3779B1;
+    return (mixed ^ (mixed >>> 15)) + number;
   }
 
-  private boolean hasKey(int row, int[] words, int from) {
-    for (int i = 0; i < key.length; i++) {
-      if (rows[row + 1 + i] != words[from + i]) {
-        return false;
-      }
-    }
-    return true;
+  private int rowOf(int hash) {
+    return (hash & mask) * (key.length + 1);
   }
 
   void put(int[] itsKey, int number) {
-    if (isAbandoned) {
-      return;
-    }
-    int row = rowOf(itsKey, 0);
-    rows[row] = number;
-    System.arraycopy(itsKey, 0, rows, row + 1, itsKey.length);
-    misses++;
-    if (++size > mask / 2) {
-      makeRoom();
+    if (!isAbandoned) {
+      store(number, itsKey, 0);
+      if (++misses > mask / 2) {
+        review();
+      }
     }
   }
 
-  private void makeRoom() {
-    boolean isFull = rows.length >= Math.min(MAX_WORDS, frame.freeWords);
-    if ((isFull || size >= TRIAL_ROWS) && (lookups - misses) * saving < misses * MISS_COST) {
+  /// Writes the row of the key that begins at `words[from]`.
+  private void store(int number, int[] words, int from) {
+    int hash = 0;
+    for (int i = 0; i < key.length; i++) {
+      hash = mix(hash, words[from + i]);
+    }
+    int row = rowOf(hash);
+    rows[row] = number;
+    System.arraycopy(words, from, rows, row + 1, key.length);
+  }
+
+  /// Gives the table up if it costs more than it saves, and otherwise lets it grow.
+  private void review() {
+    boolean isFull = mask + 1 >= maxRows || rows.length >= frame.freeWords;
+    if (isFull && misses < TRIAL_MISSES) {
+      return;
+    } else if (misses >= TRIAL_MISSES && (lookups - misses) * saving < misses * MISS_COST) {
       abandon();
-    } else if (isFull) {
-      Arrays.fill(rows, 0);
-      size = 0;
-    } else {
+    } else if (!isFull) {
       grow();
     }
     lookups = 0;
@@ -124,7 +134,7 @@ final class MemoTable {
     mask = 2 * mask + 1;
     for (int row = 0; row < old.length; row += key.length + 1) {
       if (old[row] != 0) {
-        System.arraycopy(old, row, rows, rowOf(old, row + 1), key.length + 1);
+        store(old[row], old, row + 1);
       }
     }
   }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import tern.engine.store.SlowPath;
 
 /// Numbers the values of one spec, so that equal values have the same positive number. A state is
 /// then an array of numbers, and a search needs no fingerprints.
@@ -66,7 +67,7 @@ public final class Pool {
 
   public int number(Val value) {
     if (value.number == 0) {
-      value.number = find(value.concrete());
+      var _ = SlowPath.call(() -> assignNumber(value));
     }
     return value.number;
   }
@@ -128,6 +129,11 @@ public final class Pool {
           hasUnranked(it.domain) || Arrays.stream(it.results).anyMatch(Pool::hasUnranked);
       default -> Arrays.stream(value.set().elements).anyMatch(Pool::hasUnranked);
     };
+  }
+
+  private Val assignNumber(Val value) {
+    value.number = find(value.concrete());
+    return value;
   }
 
   private int find(Val value) {
