@@ -17,7 +17,7 @@ public final class Fn implements Value {
   private Fn(FunctionDomain domain, Value[] values) {
     this.domain = domain;
     this.values = values;
-    this.hash = 31 * (31 * domain.hashCode() + Arrays.hashCode(values)) + 5;
+    this.hash = Hashes.of(domain.hashCode(), values);
   }
 
   /// Returns the function with these mappings: a [Tuple] if its domain is 1..n, an [Fn] otherwise.

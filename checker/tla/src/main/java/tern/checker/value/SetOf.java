@@ -14,7 +14,7 @@ public final class SetOf implements Value {
 
   private SetOf(Value[] elements) {
     this.elements = elements;
-    this.hash = 31 * Arrays.hashCode(elements) + 3;
+    this.hash = Hashes.of(/* seed= */ 3, elements);
   }
 
   /// Returns the set of these elements; their order and any duplicates are ignored.

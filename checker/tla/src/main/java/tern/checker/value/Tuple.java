@@ -14,7 +14,7 @@ public final class Tuple implements Value {
 
   private Tuple(Value[] elements) {
     this.elements = elements;
-    this.hash = 31 * Arrays.hashCode(elements) + 4;
+    this.hash = Hashes.of(/* seed= */ 4, elements);
   }
 
   /// Returns the tuple of these elements, in iteration order.
