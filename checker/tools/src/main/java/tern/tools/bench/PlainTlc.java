@@ -1,5 +1,7 @@
 package tern.tools.bench;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,12 +10,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tern.support.ClassOrigin;
 import tern.support.Cleanup;
 import tern.support.JavaLauncher;
 import tern.support.UserError;
+import tern.tla.child.patch.LoopbackSockets;
 import tern.tla.tlc.TlcJar;
 
-/// Runs TLC as its own users do, without any part of Tern, and never checks for deadlocks.
+/// Runs TLC as its own users do, without Tern's repairs, and never checks for deadlocks.
 ///
 /// @param module the file of the spec's root module
 /// @param definitions further definitions, which the configuration may name
@@ -49,6 +54,13 @@ record PlainTlc(TlcJar tlc, Path module, String definitions, String config) {
     return run(List.of(), List.of("-simulate", "num=" + walks, "-depth", "" + depth, "-seed", "1"));
   }
 
+  private String classPath() {
+    return Stream.of(
+            tlc.path(), ClassOrigin.of(LoopbackTlc.class), ClassOrigin.of(LoopbackSockets.class))
+        .map(Path::toString)
+        .collect(joining(File.pathSeparator));
+  }
+
   private TimedProcess run(List<String> javaOptions, List<String> tlcOptions) {
     var directory = Cleanup.temporaryDirectory();
     try {
@@ -61,7 +73,7 @@ record PlainTlc(TlcJar tlc, Path module, String definitions, String config) {
       command.add(TlcJar.withoutStatistics(directory));
       command.add("-DTLA-Library=" + module.toAbsolutePath().getParent() + File.separator);
       command.addAll(javaOptions);
-      command.addAll(List.of("-cp", tlc.path().toString(), "tlc2.TLC", "-deadlock"));
+      command.addAll(List.of("-cp", classPath(), LoopbackTlc.class.getName(), "-deadlock"));
       command.addAll(tlcOptions);
       command.add("MC");
       var ended = TimedProcess.succeed(directory, command);
