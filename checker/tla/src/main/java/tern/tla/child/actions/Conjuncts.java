@@ -184,7 +184,15 @@ public record Conjuncts(ITool tool) {
   }
 
   private List<Conjunct> join(boolean isConjunction, Stream<List<Conjunct>> parts, Conjunct whole) {
-    return isConjunction ? parts.flatMap(List::stream).toList() : either(parts.toList(), whole);
+    return isConjunction ? all(parts) : either(parts.toList(), whole);
+  }
+
+  /// Returns the conjuncts of a conjunction, apart from the conditions on constants that are true.
+  private List<Conjunct> all(Stream<List<Conjunct>> parts) {
+    return parts
+        .flatMap(List::stream)
+        .filter(it -> it.form != Form.INITIALLY || !isConstantly(true, it))
+        .toList();
   }
 
   /// Returns the conjuncts of a disjunction, each of which takes one conjunct from every part.
