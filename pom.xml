@@ -60,7 +60,8 @@
     <tests.long-compiler>-XX:TieredStopAtLevel=1</tests.long-compiler>
     <!-- With these options, the optimising compiler takes only the hottest methods. checker/tern explains them. -->
     <tests.late-compiler>-XX:InlineSmallCode=1000 -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000</tests.late-compiler>
-    <!-- Further options for the JVMs in which the tests run TLC. -->
+    <!-- Further options for the JVMs of the tests, and for those in which they run TLC. -->
+    <tests.jvm-options/>
     <tests.tlc-options/>
     <!-- The time limits of one JUnit test, and of a module in seconds. jqwik has no limit of its own. -->
     <tests.timeout>10m</tests.timeout>
@@ -339,7 +340,7 @@
           <redirectTestOutputToFile>${tests.quiet}</redirectTestOutputToFile>
           <!-- With less room for classes and code, loading them would cause full collections.
                A small young generation reuses its pages, and one collector thread leaves the other cores to other JVMs. -->
-          <argLine>-Xms1g -Xmx4g -Xmn128m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${tests.compiler}</argLine>
+          <argLine>-Xms1g -Xmx4g -Xmn128m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${tests.compiler} ${tests.jvm-options}</argLine>
           <!-- As in checker/tern: Java can name a file with any letter only in a UTF-8 locale. -->
           <environmentVariables><LC_ALL>C.UTF-8</LC_ALL><LANGUAGE>C</LANGUAGE></environmentVariables>
           <systemPropertyVariables>
