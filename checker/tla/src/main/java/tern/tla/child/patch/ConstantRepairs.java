@@ -3,9 +3,12 @@ package tern.tla.child.patch;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.ASTConstants;
+import tla2sany.semantic.LevelNode;
 import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.tool.TLCState;
+import tlc2.tool.impl.SymbolNodeValueLookupProvider;
 import tlc2.tool.impl.Tool;
 import tlc2.util.Context;
 import tlc2.value.IValue;
@@ -26,6 +29,15 @@ public final class ConstantRepairs {
             && tool.lookup(it, Context.Empty, cutoff) instanceof IValue value
         ? value
         : meaning;
+  }
+
+  /// Returns the level of a definition, which TLC evaluates in advance if that is 0. TLC would
+  /// follow every call in the definition, again for each use, even if SANY has found a variable in
+  /// it.
+  public static int level(
+      SymbolNodeValueLookupProvider tlc, SemanticNode body, Context bound, int toolId) {
+    int level = ((LevelNode) body).getLevel();
+    return level > 0 ? level : tlc.getLevelBound(body, bound, toolId);
   }
 
   /// Prepares a constant for use by several threads. An operator that is given as a table, as in

@@ -15,7 +15,8 @@ import java.util.List;
 
 /// Restores the meaning of TLA+ where the bundled TLC computes a wrong result, by inserting calls
 /// of repairs into its classes. A number in a repair's comment is that of an issue of
-/// tlaplus/tlaplus. Two further patches repair nothing, but insert [ProbeFormulas].
+/// tlaplus/tlaplus. Three further patches repair nothing: two insert [ProbeFormulas], and
+/// [ConstantRepairs#level] shortens the start.
 ///
 /// Classes are named by strings here, since a changed one must be defined before anything loads it.
 public final class TlcPatches {
@@ -79,6 +80,10 @@ public final class TlcPatches {
               "tlc2/tool/impl/SpecProcessor.processConstantDefns",
               "initialize(",
               "ConstantRepairs.initialize"),
+          call(
+              "tlc2/tool/impl/SpecProcessor.processConstantDefns",
+              "getLevelBound(",
+              "ConstantRepairs.level"),
           call(LIVENESS + "LiveWorker.printTrace", "submit(", "WorkerRepairs.runNow"),
           call("tlc2/tool/impl/ContextEnumerator.nextElement", "cons(", "WorkerRepairs.bind"),
           call(TOOL + ".getActionsAppl", "cons(", "WorkerRepairs.bind"),
