@@ -69,7 +69,7 @@ final class CheckCacheTest {
     var table = check(0, "--verbose");
     assertSays("properties hold (cached)\n", table);
     assertSays("Checked with TLC 2.18 of 20 March 2023\n", table);
-    assertSays("1 of 1 used TLC's cached result; --fresh runs TLC again\n", table);
+    assertSays("1 of 1 used a cached result for the spec; --fresh searches it again\n", table);
   }
 
   @Test

@@ -5,28 +5,33 @@ import static java.util.stream.Collectors.toMap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.binding.referee.CrossCheck.Disagreement;
 import tern.binding.spec.NumberedSpec;
 import tern.binding.spec.SpecMachine;
 import tern.binding.spec.SpecRequests;
+import tern.binding.spec.SpecSafety;
 import tern.binding.spec.TlcShare;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Path;
 import tern.checker.value.SpecState;
+import tern.checker.value.Value;
 import tern.engine.explore.StateGraph;
-import tern.engine.text.Doubt;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
+import tern.tla.eval.Code;
+import tern.tla.referee.CrossCheck;
+import tern.tla.referee.Disagreement;
+import tern.tla.referee.EvaluatorAlone;
 import tern.tla.tlc.TlcException;
-import tern.tla.trace.NamedCall;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -57,26 +62,33 @@ public final class Referee {
   /// @param operators those that it evaluates besides the invariants and the constraints
   public Referee(SpecMachine machine, List<String> properties, List<String> operators) {
     this.machine = machine;
-    this.check =
-        machine
-            .numbered()
-            .map(it ->
-                new CrossCheck(
-                    machine.spec(), new EvaluatorAlone(machine, it, properties, operators)))
-            .orElse(null);
+    this.check = machine.numbered().map(it -> crossCheck(it, properties, operators)).orElse(null);
+  }
+
+  private CrossCheck crossCheck(
+      NumberedSpec numbered, List<String> properties, List<String> operators) {
+    var formulas = new LinkedHashMap<String, Code>();
+    Stream.concat(numbered.predicates().stream(), operators.stream())
+        .forEach(it -> formulas.put(it, numbered.operator(it)));
+    var spec = machine.spec();
+    return new CrossCheck(
+        spec,
+        new EvaluatorAlone(spec, numbered.resolved(), numbered.translated(), formulas, properties));
   }
 
   /// Whether TLC agrees on the steps of a trace, and on its last state.
   ///
   /// @param property the property that the trace violates; empty if it only leads to a state
   public synchronized boolean confirms(String property, Path<Object, Object> path) {
-    @SuppressWarnings("unchecked") // it is a path of the machine
-    var typed = (Path<SpecState, NamedCall>) (Path<?, ?>) path;
+    var steps = path.steps().stream().map(it -> SearchCheck.transition(it.event(), it.next()));
+    var last = variables(path.last());
+    boolean isOfStart = property.endsWith(SpecSafety.INITIALLY) || path.length() == 0;
+    var from = isOfStart ? null : variables(path.state(path.length() - 1));
     Consumer<CrossCheck> questions =
         it -> {
-          it.trace(typed);
-          it.violation(property, typed);
-          it.states(List.of(typed.last().variables()));
+          it.trace(variables(path.initial()), steps.toList());
+          it.violation(property.replace(SpecSafety.INITIALLY, ""), from, last);
+          it.states(List.of(last), this::isExpanded);
         };
     return rulings.computeIfAbsent(
         Map.entry(property, path), _ -> agrees(questions, state -> prefix(path, state)));
@@ -87,9 +99,17 @@ public final class Referee {
     Consumer<CrossCheck> questions =
         it -> {
           it.violation(property, state.variables());
-          it.states(List.of(state.variables()));
+          it.states(List.of(state.variables()), this::isExpanded);
         };
     return agrees(questions, _ -> Optional.empty());
+  }
+
+  private static Value variables(Object state) {
+    return ((SpecState) state).variables();
+  }
+
+  private boolean isExpanded(Value state) {
+    return machine.predicates().isWithinConstraints(new SpecState(state));
   }
 
   private static Optional<Path<Object, Object>> prefix(Path<Object, Object> path, SpecState end) {
@@ -106,7 +126,9 @@ public final class Referee {
       var numbers = sample.keySet().stream().collect(toMap(sample::get, it -> it));
       Consumer<CrossCheck> questions = about(List.copyOf(sample.values()));
       if (!machine.isReduced()) { // a reduced graph has another state of a successor's class
-        questions = questions.andThen(it -> sample.keySet().forEach(n -> it.search(graph, n)));
+        questions =
+            questions.andThen(
+                it -> sample.keySet().forEach(new SearchCheck(it.own(), graph)::state));
       }
       if (agrees(questions, state -> Optional.ofNullable(numbers.get(state)).map(graph::path))) {
         sampleSize = sample.size();
@@ -130,7 +152,7 @@ public final class Referee {
   private Consumer<CrossCheck> about(List<SpecState> sample) {
     var states = new HashSet<>(sample);
     return it -> {
-      it.states(sample.stream().map(SpecState::variables).toList());
+      it.states(sample.stream().map(SpecState::variables).toList(), this::isExpanded);
       machine.initialStates().stream()
           .filter(states::contains)
           .forEach(start -> it.properties(/* from= */ null, List.of(start.variables())));
@@ -147,9 +169,9 @@ public final class Referee {
     }
     try {
       if (!acceptsStart) {
-        check.assumptions();
+        check.assumptions(machine.initial().variables());
         if (machine.numbered().orElseThrow().ownsInitialStates()) {
-          check.initialStates(machine.initialStates());
+          check.initialStates(machine.initialStates().stream().map(SpecState::variables).toList());
         }
         acceptsStart = true;
       }
@@ -165,8 +187,7 @@ public final class Referee {
 
   private void object(Disagreement disagreement) {
     if (doubt == null) {
-      var remedy = "; check the spec with TLC alone, and report this as a bug of Tern";
-      doubt = Warning.doubt(Doubt.EVALUATORS_DIFFER, disagreement.getMessage() + remedy).lasting();
+      doubt = disagreement.doubt();
     }
   }
 

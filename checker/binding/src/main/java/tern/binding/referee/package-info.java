@@ -1,5 +1,5 @@
 /// Checks Tern's evaluator of TLA+ against TLC, before a command reports a result. The [Referee]
-/// chooses the questions and words the outcome, and a [CrossCheck] compares the answers.
+/// chooses the questions and words the outcome, and `tern.tla.referee` compares the answers.
 @Internal
 @NullMarked
 package tern.binding.referee;

@@ -32,7 +32,12 @@ import tern.tla.tlc.TlcJar;
 ///
 /// @param deadline the end of `--time`, which all cases share
 public record CaseCheckRun(
-    Subcommand command, List<Case> cases, Deadline deadline, TlcJar jar, TlcUse tlcUse) {
+    Subcommand command,
+    List<Case> cases,
+    Deadline deadline,
+    TlcJar jar,
+    TlcUse tlcUse,
+    boolean accepts) {
 
   /// Checks the cases, and prints a line of JSON for each, in the order of the cases.
   public List<CaseReport> checkAndPrintJson() {
@@ -85,7 +90,7 @@ public record CaseCheckRun(
     long memory =
         ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
     try (var progress = new StatusLine()) {
-      var checker = new Checker(jar, tlcUse, Subcommand.CORES, memory, deadline, progress);
+      var checker = new Checker(jar, tlcUse, accepts, Subcommand.CORES, memory, deadline, progress);
       reports = checker.check(cases, inOrder);
     }
     if (tlcUse instanceof TlcUse.Cached(var cache, _)) {

@@ -56,16 +56,19 @@ import tern.support.UserError;
       "For an example or your own Java class, checks its properties, and compares it with its spec if it has one.",
       "The spec and the kernel are two descriptions of Ceph's migration protocol. A case "
           + "is one model under one variant of the protocol (see --protocol). For each case, "
-          + "runs the model checker TLC on the spec and explores the kernel. Checks that spec "
+          + "searches the spec and the kernel. Checks that spec "
           + "and kernel have the same states and transitions, checks the safety properties, and"
           + " compares the results with those expected in spec/models/manifest.json. For "
           + "liveness properties, see tern liveness.",
       "Also checks each INVARIANT and PROPERTY that a .cfg file names; TLC checks any "
           + "that the kernel does not define. CHECK_DEADLOCK TRUE is refused: bounded models have "
           + "terminal states, and a stuck migration violates the invariant RestInv instead.",
-      "TLC's results are cached in the user's cache directory, so an interrupted run can "
-          + "continue. The kernel is always explored, and TLC runs again if the spec, the model "
-          + "or the kernel's state graph has changed.",
+      "Tern's evaluator searches the spec, and the model checker TLC recomputes a sample of its "
+          + "states and confirms any difference. TLC searches the spec itself for a temporal "
+          + "property or a violation, in a run of at most 5,000 states, and with --accept or --tlc.",
+      "The spec's results are cached in the user's cache directory, so an interrupted run can "
+          + "continue. The kernel is always explored, and the spec is searched again if it, the "
+          + "model or the kernel's state graph has changed.",
       "Exit code: 0 spec and kernel are equal wherever they were compared, and every violation is known to "
           + "spec/models/manifest.json; 1 spec and kernel differ, or a count or a violation is "
           + "unexpected; 2 bad input, or not decided, for example because a limit cut the search short.",
@@ -110,7 +113,7 @@ public final class CheckCommand extends BindingCommand {
   @Option(
       names = "--large",
       description =
-          "Compare large models with TLC, too: the named ones, or else those that have a graph "
+          "Compare large models with the spec, too: the named ones, or else those that have a graph "
               + "hash in spec/models/manifest.json. This takes hours (default: explore large "
               + "models in the kernel only).")
   private boolean large;
@@ -165,7 +168,7 @@ public final class CheckCommand extends BindingCommand {
   @Option(
       names = "--fresh",
       description =
-          "Always run TLC, even if an earlier result is cached, and cache the new results "
+          "Always search the spec, even if an earlier result is cached, and cache the new results "
               + "(default: use cached results).")
   private boolean fresh;
 
@@ -184,7 +187,8 @@ public final class CheckCommand extends BindingCommand {
       names = "--accept",
       description =
           "After a change of the protocol, write the new counts, depths and graph hashes into "
-              + "spec/models/manifest.json, and count those cases as expected. Never accepts a changed "
+              + "spec/models/manifest.json, and count those cases as expected. TLC alone computes the "
+              + "hashes, unless the manifest says that a model is too large for it. Never accepts a changed "
               + "violation, a missed goal, or a difference between spec and kernel (default: off).")
   private boolean accept;
 
@@ -232,7 +236,7 @@ public final class CheckCommand extends BindingCommand {
     if (all && !kernelOnly) {
       TimeEstimate.of(Installation.spec(), cases, CORES).ifPresent(err()::println);
     }
-    var run = new CaseCheckRun(this, cases, deadline, tlc.jar(), tlcUse());
+    var run = new CaseCheckRun(this, cases, deadline, tlc.jar(), tlcUse(), accept);
     var reports = json ? run.checkAndPrintJson() : run.checkAndPrintTable(formats.paper());
     if (junitXml != null) {
       OutputFile.write(junitXml, CaseSuites.xml(reports));
@@ -258,7 +262,7 @@ public final class CheckCommand extends BindingCommand {
   private Verdict checkClass(ClassBinding binding) {
     formats.check(json);
     ignore("--fresh", "TLC's results for a class are never cached");
-    ignore("--large", "a class is compared with TLC whatever its size");
+    ignore("--large", "a class is compared with its spec whatever its size");
     if (kernelOnly) {
       ignoreIf(OptionFilters.declaredIn(SpecOption.class), "--kernel-only skips TLC");
     }

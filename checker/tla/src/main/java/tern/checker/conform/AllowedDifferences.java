@@ -25,8 +25,9 @@ interface AllowedDifferences {
     return List.of();
   }
 
-  /// Returns the spec's steps from a state regardless of its constraints; empty if it has none.
-  default List<TraceStep> unconstrainedSteps(Value state) {
+  /// Returns the spec's steps from the state that is being compared, regardless of its constraints;
+  /// empty if it has none.
+  default List<TraceStep> unconstrainedSteps() {
     return List.of();
   }
 }

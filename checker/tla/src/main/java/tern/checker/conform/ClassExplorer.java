@@ -12,6 +12,7 @@ import tern.engine.explore.Limits;
 import tern.engine.text.Warning;
 import tern.harness.Property;
 import tern.tla.load.SpecEvaluator;
+import tern.tla.referee.RefereedSpec;
 import tern.tla.tlc.Expansion;
 import tern.tla.tlc.GraphListener;
 import tern.tla.tlc.SpecOutline;
@@ -124,6 +125,18 @@ final class ClassExplorer<S, E> implements GraphListener {
   @Override
   public void fail(Value state, Fault fault) {
     conformance().fail(state, fault);
+  }
+
+  /// Returns the number of states that both sides have reached.
+  int found() {
+    return conformance().found();
+  }
+
+  /// Returns a comparison in which the evaluator takes TLC's part. This listener must have got the
+  /// outline, and no state.
+  EvaluatedComparison evaluated(SpecEvaluator spec) {
+    return new EvaluatedComparison(
+        spec, conformance(), side(), side().sharedNames(), RefereedSpec.SAMPLE);
   }
 
   /// Completes the comparison, given the verdict with which TLC ended.

@@ -1,5 +1,6 @@
 package tern.checker.conform;
 
+import io.vavr.Lazy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.OptionalInt;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
 import tern.checker.engine.NodeSystem;
@@ -23,6 +25,7 @@ import tern.engine.system.Question;
 import tern.engine.text.Warning;
 import tern.harness.Property;
 import tern.tla.load.SpecEvaluator;
+import tern.tla.referee.StateFacts;
 import tern.tla.tlc.Expansion;
 import tern.tla.tlc.SpecOutline;
 import tern.tla.tlc.SpecStep;
@@ -32,7 +35,7 @@ import tern.tla.wire.Fault;
 
 /// A user's protocol as one side of a comparison: its states as far as they have been expanded,
 /// their translation, and the differences from the spec that its bounds allow.
-final class ClassSide<S, E> implements AllowedDifferences {
+final class ClassSide<S, E> implements AllowedDifferences, EvaluatedComparison.Reader {
   final LazyStateGraph<S, ?, E> search;
   final StateComparer<S, E> comparer;
 
@@ -46,6 +49,9 @@ final class ClassSide<S, E> implements AllowedDifferences {
 
   /// The spec without its constraints; null if it has none.
   private final @Nullable SpecEvaluator unconstrained;
+
+  /// The spec's steps from the state that is being compared, regardless of its constraints.
+  private Supplier<List<TraceStep>> allSteps = List::of;
 
   private OptionalInt equalStatesSample = OptionalInt.empty();
   private Optional<Warning> equalValuesDoubt = Optional.empty();
@@ -106,14 +112,18 @@ final class ClassSide<S, E> implements AllowedDifferences {
   }
 
   @Override
-  public List<TraceStep> unconstrainedSteps(Value state) {
-    return unconstrained == null
-        ? List.of()
-        : unconstrained.steps(state).stream().map(SpecStep::step).toList();
+  public List<TraceStep> unconstrainedSteps() {
+    return unconstrained == null ? List.of() : allSteps.get();
+  }
+
+  /// Returns the names of the properties that the spec defines.
+  List<String> sharedNames() {
+    return sharedIndexes.stream().map(it -> properties.get(it).name()).toList();
   }
 
   /// Shows the translation how the spec writes the records of its initial states.
-  void expectStarts(List<Value> initial) {
+  @Override
+  public void expectStarts(List<Value> initial) {
     translation.expect(() -> asInitSteps(unconstrained == null ? initial : unconstrainedStarts()));
   }
 
@@ -121,10 +131,26 @@ final class ClassSide<S, E> implements AllowedDifferences {
     return states.stream().map(state -> new TraceStep(ActionCall.INIT, state)).toList();
   }
 
-  /// Shows the translation how the spec writes the records of the next steps.
+  /// Prepares the comparison of a state that TLC's search has expanded. The search does not report
+  /// the steps that a constraint cuts off.
   void expect(Expansion theirs) {
-    translation.expect(
-        () -> unconstrained == null ? theirs.successors() : unconstrainedSteps(theirs.state()));
+    var spec = unconstrained;
+    expectSteps(
+        spec == null
+            ? theirs::successors
+            : () -> spec.steps(theirs.state()).stream().map(SpecStep::step).toList());
+  }
+
+  @Override
+  public List<TraceStep> expect(StateFacts facts) {
+    expectSteps(facts::allSteps);
+    return facts.stepsWithinConstraints();
+  }
+
+  /// Shows the translation how the spec writes the records of the next steps.
+  private void expectSteps(Supplier<List<TraceStep>> steps) {
+    allSteps = Lazy.of(steps);
+    translation.expect(allSteps);
   }
 
   /// Returns a mismatch in a state that equals one of the `compared` ones, but is distinguishable.

@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,13 +19,18 @@ import tern.engine.explore.Limits;
 import tern.engine.system.ExplorationException;
 import tern.tla.config.ConfigFile;
 import tern.tla.load.SpecEvaluator;
+import tern.tla.referee.RefereedSpec;
+import tern.tla.referee.StateFacts;
 import tern.tla.tlc.Expansion;
 import tern.tla.tlc.SpecStep;
 import tern.tla.tlc.TlcException;
 import tern.tla.wire.Fault;
 
 /// The states in which a replay has compared a protocol with its spec. It grows only along steps
-/// that TLC has computed and the protocol has matched, so no value is converted from TLA+ to Java.
+/// that the spec allows and the protocol has matched, so no value is converted from TLA+ to Java.
+///
+/// In a long replay, Tern's evaluator answers for each state in which the sides agree and the spec
+/// violates nothing. TLC answers for every other state.
 final class ComparedGraph<S, E> {
   final SpecComparison<S, E> comparison;
   final SpecEvaluator spec;
@@ -40,6 +46,12 @@ final class ComparedGraph<S, E> {
 
   private final SpecAnswers answers;
 
+  /// Null if TLC answers for all states.
+  private final @Nullable RefereedSpec evaluator;
+
+  /// The evaluator's facts of the states that have been requested, but not yet compared.
+  private final Map<Integer, StateFacts> evaluated = new HashMap<>();
+
   /// The states that have been reached but not requested, the oldest first.
   final SequencedSet<Integer> waiting = new LinkedHashSet<>();
 
@@ -54,7 +66,16 @@ final class ComparedGraph<S, E> {
   record Node<S, E>(
       List<Edge<E>> edges, List<String> violated, @Nullable ReplayFailure<S, E> failure) {}
 
-  ComparedGraph(SpecComparison<S, E> comparison, SpecEvaluator spec) {
+  /// Thrown if the protocol names a step after another of its actions than the evaluator does. Only
+  /// TLC knows all these actions, and must see all steps to check that the choice is consistent.
+  static final class OtherNames extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
+  /// Begins without a compared state.
+  ///
+  /// @param sample the number of the evaluator's states that TLC recomputes; 0 for no evaluator
+  ComparedGraph(SpecComparison<S, E> comparison, SpecEvaluator spec, int sample) {
     this.comparison = comparison;
     this.spec = spec;
     var unconstrained = spec.config().entries(ConfigFile.CONSTRAINTS).isEmpty() ? null : spec;
@@ -66,10 +87,11 @@ final class ComparedGraph<S, E> {
             comparison.properties.stream()
                 .filter(it -> !comparison.skips.covers(it.name()))
                 .toList());
-    side.sharedIndexes.forEach(it -> predicates.add(comparison.properties.get(it).name()));
+    predicates.addAll(side.sharedNames());
     this.sharedCount = predicates.size();
     predicates.addAll(spec.invariants());
     this.answers = new SpecAnswers(spec.service(), predicates);
+    this.evaluator = sample == 0 ? null : RefereedSpec.of(spec, predicates, sample).orElse(null);
   }
 
   /// Compares the initial states, and returns their numbers in an order that every run has.
@@ -101,10 +123,41 @@ final class ComparedGraph<S, E> {
     return javaSide.value(number);
   }
 
-  /// Lets TLC begin with a state that is not yet compared.
+  /// Lets the spec's side begin with a state that is not yet compared.
   void request(int number) {
     waiting.remove(number);
-    answers.request(number, value(number));
+    if (!isRequested(number)) {
+      var state = value(number);
+      Optional.ofNullable(evaluator)
+          .flatMap(it -> it.facts(state))
+          .filter(it -> !hasNewAction(it))
+          .ifPresentOrElse(it -> evaluated.put(number, it), () -> answers.request(number, state));
+    }
+  }
+
+  private boolean isRequested(int number) {
+    return evaluated.containsKey(number) || answers.isRequested(number);
+  }
+
+  /// Whether an action is enabled for the first time. Only TLC says which others it calls.
+  private boolean hasNewAction(StateFacts facts) {
+    return facts.steps().stream().anyMatch(it -> neverEnabled.contains(it.step().action().name()));
+  }
+
+  /// Has TLC recompute a sample of the states for which the evaluator has answered.
+  void review() {
+    if (evaluator != null) {
+      var _ = evaluator.review();
+    }
+  }
+
+  /// Has TLC recompute the states of a route.
+  void confirm(Route<E> route) {
+    if (evaluator != null) {
+      var ends = route.edges().stream().map(it -> it.step().state());
+      var states = Stream.concat(Stream.of(value(route.start())), ends);
+      evaluator.confirm(states.limit(route.length()).toList()); // the failure itself is TLC's
+    }
   }
 
   /// Returns the node of a state that both sides have reached, and compares it if it is new.
@@ -129,21 +182,33 @@ final class ComparedGraph<S, E> {
     return new Node<>(List.of(), List.of(), failure);
   }
 
+  private StateComparer.Result<S, E> compare(int number, StateFacts facts) {
+    var theirs = new Expansion(value(number), facts.truths(), side.expect(facts));
+    var result = side.comparer.compare(number, theirs);
+    if (result.all().size() > result.shared().size()) {
+      var shared = Set.copyOf(result.shared().values());
+      result.all().stream().filter(it -> !shared.contains(it)).forEach(javaSide::forget);
+    }
+    return result;
+  }
+
   private Node<S, E> compare(int number) {
     var state = value(number);
-    waiting.remove(number);
-    var facts = answers.take(number, state);
+    request(number);
+    var ofEvaluator = evaluated.remove(number);
+    var facts = ofEvaluator != null ? ofEvaluator : answers.take(number, state);
     var steps = facts.steps();
     var truths = facts.truths();
     var _ = side.search.expand(number);
-    var within = steps.stream().filter(SpecStep::withinConstraints).map(SpecStep::step).toList();
-    var theirs = new Expansion(state, truths, within);
-    side.expect(theirs);
-    var result = side.comparer.compare(number, theirs);
-    var edges = List.copyOf(result.shared().values());
-    if (result.all().size() > edges.size()) {
-      result.all().stream().filter(it -> !edges.contains(it)).forEach(javaSide::forget);
+    var result = compare(number, facts);
+    if (result.finding() != null && ofEvaluator != null) {
+      Objects.requireNonNull(evaluator).confirm(List.of(state));
+      result = compare(number, answers.take(number, state));
+      if (result.finding() == null) {
+        throw new OtherNames();
+      }
     }
+    var edges = List.copyOf(result.shared().values());
     if (result.finding() != null) {
       return failing(new ReplayFailure.Differs<>(result.finding()));
     }
@@ -154,7 +219,7 @@ final class ComparedGraph<S, E> {
     }
     edges.stream()
         .map(Edge::target)
-        .filter(it -> it != number && !isCompared(it) && !answers.isRequested(it))
+        .filter(it -> it != number && !isCompared(it) && !isRequested(it))
         .forEach(waiting::add);
     var inSpec = falseInvariants(truths.subList(sharedCount, truths.size()));
     var inClass = ownViolatedIn(number, result.all());
@@ -169,7 +234,7 @@ final class ComparedGraph<S, E> {
     } else if (!inClass.isEmpty()) {
       failure = new ReplayFailure.ViolatesOwn<>(inClass.getFirst(), /* last= */ null);
     } else {
-      failure = violationByStep(state, steps);
+      failure = ofEvaluator != null ? null : violationByStep(state, steps);
     }
     return new Node<>(
         edges,

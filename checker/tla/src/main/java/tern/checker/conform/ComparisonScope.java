@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import tern.engine.Internal;
 import tern.engine.text.Plain;
+import tern.engine.text.Text;
 import tern.engine.text.Warning;
 
 /// The scope of a comparison: the properties that it covered or left out, and the TLC that
@@ -16,7 +17,7 @@ import tern.engine.text.Warning;
 ///   the parameterless state or temporal formulas that nothing uses
 /// @param temporal the properties that both sides have, but whose formula in the spec is about
 ///   steps or behaviours
-/// @param checkedByTlc the properties of the configuration that TLC found to hold in the spec
+/// @param checkedByTlc the properties of the configuration that hold in the spec
 /// @param notes one line for each entry of the configuration that was left out or that changes the
 ///   spec, for each other limit of the comparison, and for each inferred tuple or tag
 /// @param warnings the warnings that TLC has printed
@@ -35,6 +36,8 @@ public record ComparisonScope(
   /// The note on a comparison that ignores the names of steps.
   static final String WITHOUT_NAMES =
       "the names of steps were not compared, nor were steps that change nothing";
+
+  private static final String EVALUATED = "Tern's evaluator computed the spec's graph";
 
   private static final String UNKNOWN_VERSION = "";
 
@@ -61,6 +64,14 @@ public record ComparisonScope(
         List.of(),
         List.of(),
         List.of());
+  }
+
+  /// Returns the note on a graph of which TLC has recomputed `sample` states; none if that is 0.
+  @Internal
+  public static List<String> evaluated(int sample) {
+    return sample == 0
+        ? List.of()
+        : List.of(EVALUATED + ", and TLC agrees on " + Text.count(sample, "state"));
   }
 
   /// Returns a copy that does not name TLC's version.
@@ -92,7 +103,8 @@ public record ComparisonScope(
     lines.add(
         "Not compared: fairness and temporal properties"
             + (temporal.isEmpty() ? "" : " (" + Plain.of(String.join(", ", temporal)) + ")"));
-    addIfAny(lines, "TLC checked in the spec: ", checkedByTlc);
+    boolean isEvaluated = notes.stream().anyMatch(it -> it.startsWith(EVALUATED));
+    addIfAny(lines, (isEvaluated ? "Checked" : "TLC checked") + " in the spec: ", checkedByTlc);
     lines.addAll(caveats());
     return lines;
   }

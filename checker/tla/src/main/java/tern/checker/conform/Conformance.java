@@ -2,11 +2,11 @@ package tern.checker.conform;
 
 import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.SortedMap;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -40,10 +40,13 @@ public final class Conformance<S, E> implements GraphListener {
   /// The numbers of the states that TLC has found, and of those that it has yet to expand.
   private final BitSet found = new BitSet();
 
-  private final Queue<Integer> waiting = new ArrayDeque<>();
+  private final Deque<Integer> waiting = new ArrayDeque<>();
 
   /// The number of states that have been compared and found equal.
   private int equalStates;
+
+  /// The number of the state that was compared last.
+  private int last;
 
   /// The mismatch that has stopped the comparison; null while the graphs agree.
   private @Nullable Finding<S, E> recorded;
@@ -95,11 +98,11 @@ public final class Conformance<S, E> implements GraphListener {
 
   @Override
   public boolean next(Expansion theirs) {
-    int at = dequeue(theirs.state());
-    if (!expand.test(at)) {
+    last = dequeue(theirs.state());
+    if (!expand.test(last)) {
       return false;
     }
-    recorded = compareState(at, theirs);
+    recorded = compareState(last, theirs);
     if (recorded != null) {
       return false;
     }
@@ -110,6 +113,38 @@ public final class Conformance<S, E> implements GraphListener {
   @Override
   public void fail(Value state, Fault fault) {
     recorded = comparer.unevaluated(dequeue(state), fault);
+  }
+
+  /// Returns the number of states that have been found, but not yet compared.
+  int waiting() {
+    return waiting.size();
+  }
+
+  /// Returns the number of states that both sides have reached.
+  int found() {
+    return equalStates + waiting.size();
+  }
+
+  /// Returns the state that [#next] must get. One must be [#waiting].
+  Value expected() {
+    return javaSide.value(waiting.getFirst());
+  }
+
+  boolean hasMismatch() {
+    return recorded != null;
+  }
+
+  /// Forgets a mismatch that [#next] has found, so that its state is expected again. Returns the
+  /// states on a shortest path to that state.
+  List<Value> retract() {
+    recorded = null;
+    waiting.addFirst(last);
+    return javaSide.statesOnPath(last);
+  }
+
+  /// Throws an [IllegalArgumentException] if two of the compared states have one translation.
+  void requireDistinct() {
+    javaSide.requireDistinct();
   }
 
   private void enqueue(int number) {
@@ -133,6 +168,7 @@ public final class Conformance<S, E> implements GraphListener {
   private @Nullable Finding<S, E> compareState(int at, Expansion theirs) {
     var result = comparer.compare(at, theirs);
     if (result.finding() != null) {
+      result.all().forEach(javaSide::forget);
       return result.finding();
     }
     javaSide.addToHash(at, result.shared());

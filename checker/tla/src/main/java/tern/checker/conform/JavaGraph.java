@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import tern.checker.engine.Path;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.TraceStep;
@@ -217,6 +218,14 @@ final class JavaGraph<S, E> {
   /// Returns the actions on a shortest path from an initial state to the state with this number.
   List<ActionCall> path(int number) {
     return graph.path(number).steps().stream().map(step -> action(step.event())).toList();
+  }
+
+  /// Returns the states of the [#path] to the state with this number.
+  List<Value> statesOnPath(int number) {
+    var path = graph.path(number);
+    return IntStream.rangeClosed(0, path.length())
+        .mapToObj(it -> translation.state(path.state(it)))
+        .toList();
   }
 
   /// Returns the initial state of the [#path] to the state with this number.

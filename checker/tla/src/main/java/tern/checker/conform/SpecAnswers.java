@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
+import tern.tla.referee.StateFacts;
 import tern.tla.tlc.SpecService;
-import tern.tla.tlc.SpecStep;
 import tern.tla.tlc.TlcException;
 
 /// Asks TLC for the steps and the predicates of states before they are needed, so that it works
@@ -23,14 +23,11 @@ final class SpecAnswers {
   private final Map<Integer, Batch> batches = new HashMap<>();
   private Batch open = new Batch();
 
-  /// The spec's steps from a state, and whether each predicate holds in it.
-  record Facts(List<SpecStep> steps, List<Boolean> truths) {}
-
   private static final class Batch {
     final List<Value> states = new ArrayList<>();
 
     /// The facts of each state; null until the batch is sent.
-    @Nullable Lazy<List<Facts>> facts;
+    @Nullable Lazy<List<StateFacts>> facts;
   }
 
   SpecAnswers(SpecService tlc, List<String> predicates) {
@@ -56,12 +53,12 @@ final class SpecAnswers {
     open = new Batch();
   }
 
-  private Supplier<List<Facts>> ask(List<Value> states) {
+  private Supplier<List<StateFacts>> ask(List<Value> states) {
     var steps = tlc.submitDetailed(states);
     var values = tlc.submitValues(predicates, states);
     return () -> {
       var truths = values.await().stream().map(SpecAnswers::truths).iterator();
-      return steps.await().stream().map(it -> new Facts(it, truths.next())).toList();
+      return steps.await().stream().map(it -> new StateFacts(it, truths.next())).toList();
     };
   }
 
@@ -72,7 +69,7 @@ final class SpecAnswers {
   /// Returns the facts of a state, once for each request.
   ///
   /// @throws TlcException if TLC cannot evaluate the spec in this state
-  Facts take(int number, Value state) {
+  StateFacts take(int number, Value state) {
     request(number, state);
     var batch = Objects.requireNonNull(batches.remove(number));
     if (batch.facts == null) {

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,6 @@ import tern.tla.load.ParseAdvice;
 import tern.tla.load.SpecEvaluator;
 import tern.tla.load.TlcInput;
 import tern.tla.syntax.ParsedSpec;
-import tern.tla.tlc.GraphListener;
 import tern.tla.tlc.SpecRemarks;
 import tern.tla.tlc.TlcException;
 import tern.tla.tlc.TlcJar;
@@ -128,49 +128,67 @@ public final class SpecComparison<S, E> {
                 limits.states(),
                 limits.time().minusNanos(System.nanoTime() - begin),
                 limits.heap());
-    var used = config.without(ConfigFile.IGNORED);
+    var hasEnded = new AtomicBoolean(); // stops the evaluator if this thread is interrupted
+    ConformProgress untilEnd = (done, all) -> !hasEnded.get() && progress.at(done, all);
     try (var input = new TlcInput(module, library, tlc);
-        var unconstrained =
-            config.entries(ConfigFile.CONSTRAINTS).isEmpty()
-                ? null
-                : new SpecEvaluator(module, config, library, tlc)) {
+        var spec = new SpecEvaluator(module, config, library, tlc)) {
+      var unconstrained = config.entries(ConfigFile.CONSTRAINTS).isEmpty() ? null : spec;
       Supplier<ClassExplorer<S, E>> explorers =
-          () -> new ClassExplorer<>(this, unconstrained, left, progress);
-      var explorer = explorers.get();
+          () -> new ClassExplorer<>(this, unconstrained, left, untilEnd);
       var runs = new Runs(tlc, input, SpecRemarks.of(tlc));
-      var checking = runs.run(used, explorer, left.get().time());
+      var listener = new Takeover<>(explorers, spec);
+      var checking = runs.run(listener, left.get().time());
       var comparing = checking;
       var violation = violation(checking.verdict());
       if (violation != null) {
         progress.specViolates(violation);
         // TLC stops at a violation, so compare the graphs in a run that checks nothing.
-        var unchecked = used.without(ConfigFile.CHECKS).without(ConfigFile.CHECK_DEADLOCK);
-        explorer = explorers.get();
-        comparing = runs.run(unchecked, explorer, left.get().time());
+        try (var unchecked = new SpecEvaluator(module, withoutChecks(), library, tlc)) {
+          listener = new Takeover<>(explorers, unchecked);
+          comparing = runs.run(listener, left.get().time());
+        }
       }
-      var compared = explorer.finish(comparing.verdict());
+      var compared = listener.explorer().finish(comparing.verdict());
       var doubts = new ArrayList<>(config.postconditions());
+      listener.disagreement().ifPresent(it -> doubts.add(it.doubt()));
       if (unconstrained != null
           && violation == null
           && compared.outcome() instanceof Outcome.Equal) {
         doubts.addAll(ConstrainedLiveness.doubts(unconstrained, _ -> true, left.get().time()));
       }
-      return result(compared, checking, runs, doubts);
+      int sample = listener.result().map(EvaluatedComparison.Result::sample).orElse(0);
+      return result(compared, checking, runs, sample, doubts);
     } catch (TlcException e) {
       throw ParseAdvice.addTo(e, module, config, tlc);
+    } finally {
+      hasEnded.set(true);
     }
+  }
+
+  private ConfigFile withoutChecks() {
+    return config.without(ConfigFile.CHECKS).without(ConfigFile.CHECK_DEADLOCK);
   }
 
   /// Combines the comparison of the graphs with the run of TLC that has checked the spec.
   ///
+  /// @param sample as in [EvaluatedComparison.Result]
   /// @param further the doubts besides those that the runs have raised
   private ComparisonResult result(
-      ClassExplorer.Result<S, E> compared, TlcResult checking, Runs runs, List<Warning> further) {
+      ClassExplorer.Result<S, E> compared,
+      TlcResult checking,
+      Runs runs,
+      int sample,
+      List<Warning> further) {
     var modules = runs.input().library;
     var graphs = compared.outcome();
     var skipped = skips.names().stream().map(it -> it + " was skipped").toList();
     var notes =
-        Stream.of(replacedValues, compared.notes(), modules.notes(), skipped)
+        Stream.of(
+                replacedValues,
+                compared.notes(),
+                modules.notes(),
+                skipped,
+                ComparisonScope.evaluated(sample))
             .flatMap(List::stream)
             .toList();
     var parsed = new ParsedSpec(module, modules.places());
@@ -219,8 +237,9 @@ public final class SpecComparison<S, E> {
 
   /// The runs of TLC on one spec, with the remarks that they have raised.
   private record Runs(TlcJar tlc, TlcInput input, SpecRemarks remarks) {
-    /// Runs TLC with the configuration `entries`, and cancels it after `time`.
-    TlcResult run(ConfigFile entries, GraphListener listener, Duration time) {
+    /// Runs TLC on the listener's spec, and cancels it after `time`.
+    TlcResult run(Takeover<?, ?> listener, Duration time) {
+      var entries = listener.config().without(ConfigFile.IGNORED);
       var timer = new CompletableFuture<Boolean>();
       var spec = input.spec(entries);
       try (var run = TlcRun.start(tlc, spec, listener, entries.checksDeadlock())) {
@@ -230,7 +249,7 @@ public final class SpecComparison<S, E> {
                 .thenRun(run::cancel);
         var result = run.await();
         remarks.addAll(run.remarks());
-        return result;
+        return listener.result().map(EvaluatedComparison.Result::search).orElse(result);
       } catch (CompletionException e) {
         switch (e.getCause()) {
           case RuntimeException cause -> throw cause;

@@ -10,47 +10,75 @@ import tern.engine.text.Warning;
 import tern.engine.verdict.Judgement;
 import tern.tla.load.LeftOutParts;
 import tern.tla.load.SpecEvaluator;
+import tern.tla.referee.Disagreement;
+import tern.tla.referee.RefereedSpec;
+import tern.tla.tlc.TlcException;
 import tern.tla.tlc.TlcJar;
 import tern.tla.wire.PropertyShape;
 
 /// Runs the two replays of [SameGraph], which compare a protocol with its spec as [Conformance]
 /// does, but only in the states of some behaviours.
 record SpecReplay<S, E>(SpecComparison<S, E> comparison, TlcJar jar) {
+  /// The number of states up to which TLC alone is as fast as the evaluator with its sample.
+  private static final int TINY = 2 * RefereedSpec.SMALL_SAMPLE;
+
+  /// The number of states up to which a replay has a small sample.
+  private static final int SHORT = 10 * RefereedSpec.SAMPLE;
+
   Replayed walk(int states, long seed) {
-    return run(graph -> {
-      var starts = graph.starts();
-      var origin = "Again: .replay(%s, %sL)".formatted(states, seed);
-      var report = new ReplayReport<>(comparison);
-      if (new ReplayWalks<>(graph, states, seed).findFailure(starts)) {
-        throw report.ofRoute(graph, new RouteShrinker<>(graph, starts, states).shrunk(), origin);
+    if (states > TINY) {
+      int sample = states > SHORT ? RefereedSpec.SAMPLE : RefereedSpec.SMALL_SAMPLE;
+      try {
+        return run(sample, graph -> walk(graph, states, seed));
+      } catch (ComparedGraph.OtherNames | TlcException _) {
+        // TLC takes the same walks alone, and words any error.
       }
-      var hidden = graph.side.compareEqualStates(graph::isCompared, Limits.NONE);
-      if (hidden.isPresent()) {
-        throw report.ofFinding(hidden.get(), origin);
-      }
-      return new Replayed(
-          graph.size(), graph.neverEnabled(), /* violated= */ List.of(), /* ending= */ "");
-    });
+    }
+    return run(/* sample= */ 0, graph -> walk(graph, states, seed));
+  }
+
+  private Replayed walk(ComparedGraph<S, E> graph, int states, long seed) {
+    var starts = graph.starts();
+    var origin = "Again: .replay(%s, %sL)".formatted(states, seed);
+    var report = new ReplayReport<>(comparison);
+    if (new ReplayWalks<>(graph, states, seed).findFailure(starts)) {
+      var route = new RouteShrinker<>(graph, starts, states).shrunk();
+      graph.confirm(route);
+      throw report.ofRoute(graph, route, origin);
+    }
+    graph.review();
+    var hidden = graph.side.compareEqualStates(graph::isCompared, Limits.NONE);
+    if (hidden.isPresent()) {
+      throw report.ofFinding(hidden.get(), origin);
+    }
+    return new Replayed(
+        graph.size(), graph.neverEnabled(), /* violated= */ List.of(), /* ending= */ "");
   }
 
   Replayed follow(Path trace) {
-    return run(graph -> {
-      var replay = new StoredReplay<>(graph, graph.starts(), trace);
-      var ending = replay.run().orElse("");
-      var violated = Stream.concat(graph.violated(), replay.violatedBySteps()).distinct().sorted();
-      return new Replayed(graph.size(), graph.neverEnabled(), violated.toList(), ending);
-    });
+    return run(
+        /* sample= */ 0,
+        graph -> {
+          var replay = new StoredReplay<>(graph, graph.starts(), trace);
+          var ending = replay.run().orElse("");
+          var violated =
+              Stream.concat(graph.violated(), replay.violatedBySteps()).distinct().sorted();
+          return new Replayed(graph.size(), graph.neverEnabled(), violated.toList(), ending);
+        });
   }
 
-  private Replayed run(Function<ComparedGraph<S, E>, Replayed> job) {
+  private Replayed run(int sample, Function<ComparedGraph<S, E>, Replayed> job) {
     return KeptTlc.use(
         comparison,
         jar,
         tlc -> {
-          var graph = new ComparedGraph<>(comparison, tlc.spec);
+          var graph = new ComparedGraph<>(comparison, tlc.spec, sample);
           Replayed result;
           try {
             result = job.apply(graph);
+          } catch (Disagreement e) {
+            judge(tlc, List.of(e.doubt()));
+            result = job.apply(new ComparedGraph<>(comparison, tlc.spec, /* sample= */ 0));
           } catch (AssertionError difference) {
             judge(tlc, tlc.spec.remarks().warnings()); // such a doubt may be its cause
             throw difference;

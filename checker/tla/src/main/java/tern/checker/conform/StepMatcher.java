@@ -83,7 +83,7 @@ final class StepMatcher<E> {
     rest.keySet().removeAll(shared);
     rest.values().removeIf(edge -> allowed.isOutside(edge.target()));
     if (!rest.isEmpty()) {
-      named(state, allowed.unconstrainedSteps(state), ours.keySet())
+      named(state, allowed.unconstrainedSteps(), ours.keySet())
           .forEach(step -> rest.remove(key(step)));
     }
     return rest;

@@ -181,6 +181,8 @@ public final class Numbering {
           built = pool.opaque(value.toString());
         }
         known.put(value, built);
+        // The caller's values then share their parts with ours, and are quick to compare.
+        values.put(pool.number(built), value);
       }
       return built;
     }

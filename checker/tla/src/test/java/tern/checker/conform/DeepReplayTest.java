@@ -74,7 +74,7 @@ final class DeepReplayTest {
         comparison,
         TlcJar.bundled(),
         tlc -> {
-          var graph = new ComparedGraph<>(comparison, tlc.spec);
+          var graph = new ComparedGraph<>(comparison, tlc.spec, /* sample= */ 0);
           return new ReplayWalks<>(graph, states, /* seed= */ 1).findFailure(graph.starts());
         });
   }

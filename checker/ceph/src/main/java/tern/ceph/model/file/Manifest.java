@@ -86,10 +86,21 @@ public record Manifest(List<Entry> models) {
     DEFAULT,
     /// A model that `tern check` checks with `--all`, but not by default.
     ALL,
-    /// Checked with `--all`, but too large for TLC: only the Java kernel is explored.
+    /// Checked with `--all`, but compared with the spec only with `--large`.
     LARGE;
 
     /// Returns the name of this size class as written in `manifest.json`.
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /// The values of `hashBy`.
+  private enum HashBy {
+    TLC,
+    EVALUATOR;
+
     @Override
     public String toString() {
       return name().toLowerCase(Locale.ROOT);
@@ -118,13 +129,16 @@ public record Manifest(List<Entry> models) {
   /// The expected results of a model under one protocol.
   ///
   /// @param depth the number of states on the longest shortest path from the initial state
-  /// @param graphHash the hash of the state graph; empty for a model that is too large for TLC
+  /// @param graphHash the hash of the state graph; empty if the spec's graph has not been computed
+  /// @param isByEvaluator whether Tern's evaluator computes that graph, since it is too large for
+  ///   TLC
   /// @param properties the temporal properties that hold
   public record Expected(
       long distinct,
       long transitions,
       int depth,
       String graphHash,
+      boolean isByEvaluator,
       List<String> properties,
       List<Violation> violations) {
     public Expected {
@@ -204,13 +218,15 @@ public record Manifest(List<Entry> models) {
 
   private static Expected readExpected(LocatedJson json) {
     LocatedJson.Fields fields =
-        json.object("distinct", "transitions", "depth", "graphHash", "properties", "violations");
+        json.object(
+            "distinct", "transitions", "depth", "graphHash", "hashBy", "properties", "violations");
     Set<String> violated = new HashSet<>();
     return new Expected(
         fields.get("distinct").whole(),
         fields.get("transitions").whole(),
         fields.get("depth").count(),
         fields.get("graphHash").string(),
+        fields.has("hashBy") && fields.get("hashBy").oneOf(HashBy.values()) == HashBy.EVALUATOR,
         fields.list("properties", LocatedJson::string),
         fields.get("violations").array().stream()
             .map(each -> readViolation(each, violated))

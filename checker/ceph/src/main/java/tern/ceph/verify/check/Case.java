@@ -21,7 +21,7 @@ import tern.tla.trace.TraceHeader;
 /// @param config the model as a TLC configuration
 /// @param kernel the same model, converted for the kernel
 /// @param reaches the actions that must be taken and the reachability goals that must be reached
-/// @param large whether the model is too large for TLC, so that only the kernel is explored
+/// @param large whether only the kernel is explored, because of the size of the model
 /// @param properties the model file's additional properties, which only TLC can check
 /// @param expected the results that `manifest.json` expects; null if it lists none, or if the
 ///   bounds or repairs were changed
@@ -53,6 +53,11 @@ public record Case(
   public long cost() {
     long states = expected == null ? USUAL_STATES : expected.distinct();
     return START_STATES + (large ? states / FASTER_ALONE : states);
+  }
+
+  /// Whether the manifest says that TLC cannot search this case.
+  boolean isBeyondTlc() {
+    return expected != null && expected.isByEvaluator();
   }
 
   /// Returns the starting point for the verdict on this case: nothing is checked yet.

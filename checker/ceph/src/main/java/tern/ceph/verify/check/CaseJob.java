@@ -35,11 +35,15 @@ import tern.tla.tlc.Verdict;
 import tern.tla.translate.Translation;
 
 /// Checks one [Case]: explores the kernel, then compares the kernel's state graph with the spec's.
-/// If a cached TLC result has the same graph hashes, TLC is not run. Otherwise the graphs are
-/// compared state by state while TLC runs.
+/// If a cached result has the same graph hashes, the spec is not searched. Otherwise the graphs are
+/// compared state by state.
 record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, ProgressLine progressLine) {
   /// The outcome if time runs out before any state has been compared.
   private static final Outcome NOT_STARTED = new Outcome.Unfinished(0);
+
+  /// The most states of a large model that are hashed without a comparison. Hashing takes several
+  /// times as long as exploring.
+  private static final int MAX_HASHED = 1_000_000;
 
   /// The results of the spec and of the kernel for one case.
   record Found(SpecResults spec, KernelResults kernel, List<Vacuity> vacuities) {
@@ -48,7 +52,7 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
     }
   }
 
-  private record Compared(TlcResult tlc, Outcome outcome, GraphDigest digest) {}
+  private record Compared(TlcResult tlc, int sample, Outcome outcome, GraphDigest digest) {}
 
   Found run(TlcUse use, TlcInputs inputs) {
     long begin = System.nanoTime();
@@ -110,6 +114,7 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
       return names.size() == 1 ? found : found.with(spec.separate(names, first));
     }
     if (!(found.spec().outcome() instanceof Outcome.Different)
+        || work.isBeyondTlc()
         || (first != null && isSafetyViolation(first))) {
       return found;
     }
@@ -124,10 +129,11 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
   }
 
   /// Returns the results of a case whose graph is not compared with TLC's. The graph's hash is
-  /// still computed, unless the graph is incomplete, or is large and has no expected hash.
+  /// still computed, unless the graph is incomplete, or is large and either has no expected hash or
+  /// more than [#MAX_HASHED] states.
   private SpecResults withoutComparison(StateGraph<Cluster, Event> graph, TlcOnlyResults tlcOnly) {
     boolean hasExpectedHash = work.expected() != null && !work.expected().graphHash().isEmpty();
-    if (!graph.complete() || (work.large() && !hasExpectedHash)) {
+    if (!graph.complete() || (work.large() && (!hasExpectedHash || graph.size() > MAX_HASHED))) {
       var outcome = graph.complete() ? new Outcome.Alone() : NOT_STARTED;
       return SpecResults.withoutHash(outcome, tlcOnly);
     }
@@ -142,6 +148,7 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
     }
     var slot = CacheSlot.of(use, inputs, spec.runs());
     return slot.flatMap(CacheSlot::read)
+        .filter(entry -> entry.sample() == 0 || spec.evaluators() != null)
         .flatMap(entry -> fromCache(graph, entry))
         .orElseGet(() -> fromTlc(graph, entry -> slot.ifPresent(it -> it.write(entry))));
   }
@@ -161,6 +168,7 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
     return Optional.of(
         new SpecResults(
             entry.result(secondsSince(begin)),
+            entry.sample(),
             /* cached= */ true,
             new Outcome.Equal(certificate),
             hash,
@@ -184,9 +192,11 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
         && tlcOnly.complete()
         && tlcOnly.violations().isEmpty()
         && spec.warnings().isEmpty()) {
-      cache.accept(TlcCache.Entry.of(compared.tlc(), certificate.repeated(), compared.digest()));
+      cache.accept(
+          TlcCache.Entry.of(
+              compared.tlc(), compared.sample(), certificate.repeated(), compared.digest()));
     }
-    return SpecResults.of(compared.tlc(), outcome, tlcOnly);
+    return SpecResults.of(compared.tlc(), compared.sample(), outcome, tlcOnly);
   }
 
   /// Runs TLC on the properties that the model file names and the kernel does not define. Stops at
@@ -207,7 +217,7 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
       }
       // TLC stops at a violation, so compare the remaining states in a run without properties.
       var second = compareInOneRun(graph, spec.withoutProperties());
-      return new Compared(first.tlc(), second.outcome(), second.digest());
+      return new Compared(first.tlc(), second.sample(), second.outcome(), second.digest());
     } catch (TlcException e) {
       throw new UserError(work.model() + ": " + e.getMessage(), e);
     }
@@ -221,8 +231,17 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
 
   private Compared compareInOneRun(StateGraph<Cluster, Event> graph, SpecJob job) {
     var conformance = new Conformance<>(graph, new ToSpec(), progress("comparing"));
-    var result = job.run(conformance, graph.size());
-    return new Compared(result, conformance.outcome(result.verdict()), conformance.digest());
+    var evaluated = job.evaluate(conformance, graph.size());
+    if (evaluated.isPresent()) {
+      return compared(conformance, evaluated.get().search(), evaluated.get().sample());
+    }
+    conformance = new Conformance<>(graph, new ToSpec(), progress("comparing"));
+    return compared(conformance, job.run(conformance, graph.size()), /* sample= */ 0);
+  }
+
+  private static Compared compared(Conformance<?, ?> conformance, TlcResult result, int sample) {
+    return new Compared(
+        result, sample, conformance.outcome(result.verdict()), conformance.digest());
   }
 
   private ConformProgress progress(String activity) {

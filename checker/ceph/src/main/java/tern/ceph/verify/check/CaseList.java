@@ -30,8 +30,8 @@ public final class CaseList {
   ///
   /// @param models model names or files; empty to select the manifest's models
   /// @param all whether to select all of the manifest's models instead of its default set
-  /// @param large whether to compare large models with TLC, too. If no model is named, this selects
-  ///   the large models that have a graph hash
+  /// @param large whether to compare large models with the spec, too. If no model is named, this
+  ///   selects the large models that have a graph hash
   /// @param protocol the protocol; null for `seed` and `sound`, and with `all` also for `reef`
   ///   where the manifest lists it
   /// @param repairs the repairs to add to the protocol

@@ -32,6 +32,7 @@ import tern.engine.verdict.Skips;
 /// @param mismatch the first difference between spec and kernel; null if they are equal or were not
 ///   compared
 /// @param tlcVersion the version of the TLC that produced the results; null if TLC was not used
+/// @param sample as in [SpecResults]
 /// @param tlcWarnings the warnings that TLC has printed
 /// @param established the claims that this check supports
 public record CaseReport(
@@ -50,6 +51,7 @@ public record CaseReport(
     @Nullable Mismatch mismatch,
     CaseVerdict verdict,
     @Nullable String tlcVersion,
+    int sample,
     List<String> tlcWarnings,
     Established established) {
   public CaseReport {

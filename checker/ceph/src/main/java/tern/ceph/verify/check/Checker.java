@@ -9,7 +9,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import tern.binding.report.Deadline;
+import tern.ceph.model.file.Manifest;
 import tern.support.StatusLine;
 import tern.tla.tlc.TlcJar;
 import tern.tla.tlc.TlcPool;
@@ -17,9 +19,17 @@ import tern.tla.tlc.TlcPool;
 /// Checks several `Case`s in parallel. Each processor core runs one case at a time, as far as the
 /// memory holds a TLC process for each.
 ///
+/// @param accepts whether the results go into the manifest. TLC then computes each graph alone,
+///   unless the manifest says that it is too large
 /// @param memory the machine's memory in bytes
 public record Checker(
-    TlcJar tlc, TlcUse use, int cores, long memory, Deadline deadline, StatusLine progress) {
+    TlcJar tlc,
+    TlcUse use,
+    boolean accepts,
+    int cores,
+    long memory,
+    Deadline deadline,
+    StatusLine progress) {
   private static final long BYTES_PER_TLC = 1L << 30;
 
   /// The results of a finished case.
@@ -39,8 +49,9 @@ public record Checker(
         Executors.newFixedThreadPool(
             parallel(), Thread.ofPlatform().daemon().name("check-", 1).factory());
     int spare = Math.clamp(memory / BYTES_PER_TLC - parallel(), 0, Integer.MAX_VALUE);
-    try (var pool = SpecJob.pool(tlc, cases, parallel()).keeping(spare)) {
-      var jobs = submit(cases, pool, workers, progressLine);
+    try (var pool = SpecJob.pool(tlc, cases, parallel()).keeping(spare);
+        var evaluators = new EvaluatorPool(tlc, expectedStates(cases))) {
+      var jobs = submit(cases, pool, evaluators, workers, progressLine);
       // The cache is keyed by the jar, so this is also the version of a cached result.
       var version = tlc.version();
       while (reports.size() < cases.size()) {
@@ -62,15 +73,29 @@ public record Checker(
     return reports;
   }
 
+  /// Returns the number of states that the manifest expects of the cases that are compared.
+  private static long expectedStates(List<Case> cases) {
+    return cases.stream()
+        .filter(work -> !work.large())
+        .flatMap(work -> Stream.ofNullable(work.expected()))
+        .mapToLong(Manifest.Expected::distinct)
+        .sum();
+  }
+
   private CompletionService<Done> submit(
-      List<Case> cases, TlcPool pool, ExecutorService workers, ProgressLine progressLine) {
+      List<Case> cases,
+      TlcPool pool,
+      EvaluatorPool evaluators,
+      ExecutorService workers,
+      ProgressLine progressLine) {
     var inputs = TlcInputs.of(tlc);
     var left = new AtomicInteger(cases.size());
     var jobs = new ExecutorCompletionService<Done>(workers);
     for (int i = 0; i < cases.size(); i++) {
       int number = i;
       var work = cases.get(i);
-      var spec = SpecJob.checking(work, pool, deadline);
+      boolean isTlcAlone = accepts && !work.isBeyondTlc();
+      var spec = SpecJob.checking(work, pool, isTlcAlone ? null : evaluators, deadline);
       jobs.submit(() -> {
         try {
           var job = new CaseJob(work, spec, threads(left.get()), deadline, progressLine);

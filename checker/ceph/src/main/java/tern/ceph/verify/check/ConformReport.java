@@ -89,7 +89,10 @@ public final class ConformReport implements CommandResult {
     var checkedByTlc = names(found.spec().tlcOnly().properties(), PropertyReport::holds);
     boolean skipsDeadlock =
         found.spec().outcome() instanceof Outcome.Equal && work.config().deadlocks();
-    List<String> notes = skipsDeadlock ? List.of(DEADLOCK) : List.of();
+    var notes = new ArrayList<>(ComparisonScope.evaluated(found.spec().sample()));
+    if (skipsDeadlock) {
+      notes.add(DEADLOCK);
+    }
     return new ComparisonScope(
         tlc.version(),
         compared,
@@ -111,8 +114,9 @@ public final class ConformReport implements CommandResult {
     long begin = System.nanoTime();
     int threads = Runtime.getRuntime().availableProcessors();
     try (var progress = new StatusLine();
-        var pool = SpecJob.pool(tlc, List.of(work), /* parallel= */ 1)) {
-      var spec = SpecJob.checking(work, pool, deadline).withoutProperties();
+        var pool = SpecJob.pool(tlc, List.of(work), /* parallel= */ 1);
+        var evaluators = new EvaluatorPool(tlc, /* expectedStates= */ 0)) {
+      var spec = SpecJob.checking(work, pool, evaluators, deadline).withoutProperties();
       var line = new ProgressLine(progress, /* cases= */ 1, /* totalCost= */ 1);
       var job = new CaseJob(work, spec, threads, deadline, line);
       var found = job.run(new TlcUse.Uncached(), TlcInputs.of(tlc));

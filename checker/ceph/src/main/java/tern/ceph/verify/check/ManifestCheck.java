@@ -100,6 +100,7 @@ final class ManifestCheck {
         mismatch,
         verdict(),
         usedTlc ? tlcVersion : null,
+        spec.sample(),
         warnings,
         established());
   }

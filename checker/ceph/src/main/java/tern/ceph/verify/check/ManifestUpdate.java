@@ -66,9 +66,9 @@ public final class ManifestUpdate {
     values.put(pointer + "/depth", Integer.toString(report.kernel().depth()));
     var hash = report.graphHash();
     var former = Objects.requireNonNull(report.work().expected()).graphHash();
-    if (hash.isEmpty() || hash.equals(former)) {
+    if (hash.equals(former)) {
       return true;
-    } else if (!report.equal() && (former.isEmpty() || !kernelOnly)) {
+    } else if (!report.equal() && (hash.isEmpty() || former.isEmpty() || !kernelOnly)) {
       keptHashes.add(name(report));
       return false;
     }
@@ -129,7 +129,7 @@ public final class ManifestUpdate {
     }
     if (!keptHashes.isEmpty()) {
       sentences.add(
-          "These cases keep their hashes, until TLC confirms the new ones, for a large model with --large: %s."
+          "These cases keep their hashes, until the spec confirms the new ones, for a large model with --large: %s."
               .formatted(names(keptHashes, maxNames)));
     }
     var left = casesLeft();

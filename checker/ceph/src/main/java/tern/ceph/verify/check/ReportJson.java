@@ -37,6 +37,9 @@ public final class ReportJson {
       var warnings = json.putArray("tlcWarnings");
       report.tlcWarnings().forEach(warnings::add);
     }
+    if (report.sample() > 0) {
+      json.put("refereeSample", report.sample());
+    }
     return ResultJson.addVerdict(report.established().addTo(json), report.judgement()).toString();
   }
 

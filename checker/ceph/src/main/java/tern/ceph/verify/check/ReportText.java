@@ -208,16 +208,25 @@ public final class ReportText {
     }
   }
 
-  /// Adds TLC's version, and the number of results that come from the cache.
+  /// Adds TLC's version, and the number of results that come from the evaluator or the cache.
   private void addProvenance() {
     reports.stream()
         .flatMap(report -> Stream.ofNullable(report.tlcVersion()))
         .findFirst()
         .ifPresent(version -> lines.add("Checked with TLC " + version));
+    var evaluated = reports.stream().filter(it -> it.sample() > 0).toList();
+    if (!evaluated.isEmpty()) {
+      lines.add(
+          "Tern's evaluator computed the spec's graph in %s of %s, and TLC agrees on %s"
+              .formatted(
+                  evaluated.size(),
+                  Text.count(reports.size(), "case"),
+                  Text.count(evaluated.stream().mapToLong(CaseReport::sample).sum(), "state")));
+    }
     long cached = reports.stream().filter(CaseReport::cached).count();
     if (cached > 0) {
       lines.add(
-          "%s of %s used TLC's cached result; --fresh runs TLC again"
+          "%s of %s used a cached result for the spec; --fresh searches it again"
               .formatted(cached, reports.size()));
     }
   }

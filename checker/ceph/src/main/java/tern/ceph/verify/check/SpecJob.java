@@ -8,12 +8,16 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import tern.binding.report.Deadline;
 import tern.binding.report.PropertyReport;
 import tern.ceph.model.file.Manifest;
 import tern.ceph.model.file.RootModule;
 import tern.ceph.model.file.SpecProperties.Named;
+import tern.checker.conform.Conformance;
+import tern.checker.conform.EvaluatedComparison;
 import tern.engine.text.Warning;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
@@ -21,8 +25,11 @@ import tern.kernel.invariant.Property.Kind;
 import tern.support.UserError;
 import tern.tla.config.Config;
 import tern.tla.config.Config.Behaviours.Specification;
+import tern.tla.referee.Disagreement;
+import tern.tla.referee.RefereedSpec;
 import tern.tla.tlc.Behaviour;
 import tern.tla.tlc.GraphListener;
+import tern.tla.tlc.SpecRemarks;
 import tern.tla.tlc.TlcJar;
 import tern.tla.tlc.TlcPool;
 import tern.tla.tlc.TlcResult;
@@ -32,12 +39,14 @@ import tern.tla.tlc.Verdict;
 import tern.tla.wire.Remark;
 
 /// Runs TLC on the spec for one case. TLC counts the states, streams its graph to a listener, and
-/// checks the properties that are expected to hold.
+/// checks the properties that are expected to hold. Tern's evaluator takes TLC's part where it can.
 ///
+/// @param evaluators null if TLC must compute the graph alone
 /// @param remarks the warnings that TLC has printed so far, in this job and its copies
 record SpecJob(
     Case work,
     TlcPool tlc,
+    @Nullable EvaluatorPool evaluators,
     Deadline deadline,
     RootModule root,
     Config config,
@@ -55,15 +64,22 @@ record SpecJob(
   }
 
   /// Creates a job that checks the properties that are expected to hold.
-  static SpecJob checking(Case work, TlcPool tlc, Deadline deadline) {
+  static SpecJob checking(
+      Case work, TlcPool tlc, @Nullable EvaluatorPool evaluators, Deadline deadline) {
     var root = RootModule.of(work.spec(), work.properties().module(), work.config().definitions());
-    return new SpecJob(work, tlc, deadline, root, checked(work), new LinkedHashSet<>());
+    return new SpecJob(work, tlc, evaluators, deadline, root, checked(work), new LinkedHashSet<>());
   }
 
   /// Returns a copy of this job that checks no properties.
   SpecJob withoutProperties() {
     return new SpecJob(
-        work, tlc, deadline, root, work.config().checking(List.of(), List.of()), remarks);
+        work,
+        tlc,
+        evaluators,
+        deadline,
+        root,
+        work.config().checking(List.of(), List.of()),
+        remarks);
   }
 
   /// Returns the inputs of the TLC runs that this case needs, assuming that no property is
@@ -92,6 +108,30 @@ record SpecJob(
   /// @param states the number of states in the kernel's graph
   TlcResult run(GraphListener graph, long states) {
     return await(tlc.startSized(root.with(config.text()), states, graph));
+  }
+
+  /// Has the evaluator take the part that TLC has in [#run]. Empty if TLC must run after all.
+  Optional<EvaluatedComparison.Result> evaluate(Conformance<?, ?> conformance, int states) {
+    if (evaluators == null
+        || !evaluators.paysFor(states)
+        || temporal(work).stream().anyMatch(config.properties()::contains)) {
+      return Optional.empty();
+    }
+    int sample = work.expected() == null ? RefereedSpec.SAMPLE : RefereedSpec.SMALL_SAMPLE;
+    try {
+      return evaluators.use(
+          root,
+          config,
+          spec -> {
+            var result = new EvaluatedComparison(spec, conformance, sample).run(deadline.left());
+            result
+                .filter(_ -> spec.isRunning())
+                .ifPresent(it -> note(spec.service().remarks(), it.search()));
+            return result;
+          });
+    } catch (Disagreement e) {
+      throw new UserError(work.model() + ": " + e.doubt().text(), e);
+    }
   }
 
   /// Checks each of the temporal properties of the run `together` alone, and returns its result
@@ -143,12 +183,17 @@ record SpecJob(
       var watch = deadline.watch(run::cancel);
       var result = run.await();
       watch.interrupt();
-      remarks.addAll(run.remarks().texts(Remark.Kind.TLC_WARNING));
-      var doubt = run.remarks().warnings().stream().filter(Warning::isDoubt).findFirst();
-      if (doubt.isPresent() && result.verdict() instanceof Verdict.Holds) {
-        throw new UserError(doubt.get().text());
-      }
+      note(run.remarks(), result);
       return result;
+    }
+  }
+
+  /// Keeps TLC's warnings, and refuses a pass about which there is a doubt.
+  private void note(SpecRemarks raised, TlcResult result) {
+    remarks.addAll(raised.texts(Remark.Kind.TLC_WARNING));
+    var doubt = raised.warnings().stream().filter(Warning::isDoubt).findFirst();
+    if (doubt.isPresent() && result.verdict() instanceof Verdict.Holds) {
+      throw new UserError(doubt.get().text());
     }
   }
 

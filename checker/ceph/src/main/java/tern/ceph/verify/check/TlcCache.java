@@ -40,7 +40,8 @@ public final class TlcCache {
   private static final Pattern ENTRY =
       Pattern.compile(
           "(?<fields>(?<distinct>\\d{1,18}) (?<generated>\\d{1,18}) (?<initial>\\d{1,18}) "
-              + "(?<depth>\\d{1,9}) (?<repeated>\\d{1,18}) (?<graphHash>\\w+) (?<truthHash>\\w+)) "
+              + "(?<depth>\\d{1,9}) (?<repeated>\\d{1,18}) (?<sample>\\d{1,9}) "
+              + "(?<graphHash>\\w+) (?<truthHash>\\w+)) "
               + "(?<checksum>\\w+)\n");
 
   /// Matches the names of entries, and of temporary files that a killed process may have left.
@@ -55,13 +56,20 @@ public final class TlcCache {
   /// cached, since their counterexamples come from TLC.
   ///
   /// @param repeated the number of steps that TLC generated more than once
+  /// @param sample as in [SpecResults]
   /// @param digest the hashes of TLC's graph
   record Entry(
-      long distinct, long generated, long initial, int depth, long repeated, GraphDigest digest) {
+      long distinct,
+      long generated,
+      long initial,
+      int depth,
+      long repeated,
+      int sample,
+      GraphDigest digest) {
 
-    static Entry of(TlcResult tlc, long repeated, GraphDigest digest) {
+    static Entry of(TlcResult tlc, int sample, long repeated, GraphDigest digest) {
       return new Entry(
-          tlc.distinct(), tlc.generated(), tlc.initial(), tlc.depth(), repeated, digest);
+          tlc.distinct(), tlc.generated(), tlc.initial(), tlc.depth(), repeated, sample, digest);
     }
 
     TlcResult result(double seconds) {
@@ -101,6 +109,7 @@ public final class TlcCache {
             Long.parseLong(line.group("initial")),
             Integer.parseInt(line.group("depth")),
             Long.parseLong(line.group("repeated")),
+            Integer.parseInt(line.group("sample")),
             new GraphDigest(line.group("graphHash"), line.group("truthHash"))));
   }
 
@@ -133,6 +142,7 @@ public final class TlcCache {
                 entry.initial(),
                 entry.depth(),
                 entry.repeated(),
+                entry.sample(),
                 entry.digest().graphHash(),
                 entry.digest().truthHash())
             .stream()

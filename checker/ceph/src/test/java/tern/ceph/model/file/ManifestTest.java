@@ -42,10 +42,16 @@ final class ManifestTest {
     assertEquals(Manifest.Size.DEFAULT, entry.size());
     assertEquals(
         new Expected(
-            10, 20, 5, "ab", List.of(), List.of(new Violation("OneInv", 4, "1-2", "MatchCancel"))),
+            10,
+            20,
+            5,
+            "ab",
+            false,
+            List.of(),
+            List.of(new Violation("OneInv", 4, "1-2", "MatchCancel"))),
         entry.protocols().get(Protocol.SEED));
     assertEquals(
-        new Expected(9, 18, 5, "cd", List.of("EndProp"), List.of()),
+        new Expected(9, 18, 5, "cd", false, List.of("EndProp"), List.of()),
         entry.protocols().get(Protocol.SOUND));
     assertTrue(read(TEXT).entry("two").isEmpty());
   }

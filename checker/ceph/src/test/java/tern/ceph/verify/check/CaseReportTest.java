@@ -65,7 +65,7 @@ class CaseReportTest {
 
   static CaseReport violating() {
     var known = new Manifest.Violation(CANCEL, 1, "L1", "IgnoreUnknownCancel");
-    return violating(new Expected(1500, 2600, 12, "ab", List.of(), List.of(known)));
+    return violating(new Expected(1500, 2600, 12, "ab", false, List.of(), List.of(known)));
   }
 
   static CaseReport violating(Expected expected) {
@@ -89,6 +89,7 @@ class CaseReportTest {
         null,
         CaseVerdict.AS_EXPECTED,
         null,
+        0,
         List.of(),
         established("seed", Sides.EQUAL).violating(List.of(CANCEL)));
   }
@@ -122,6 +123,7 @@ class CaseReportTest {
         new Mismatch.Truth(List.of(EXPORT), Value.tuple(), "AuditInv", true, false),
         CaseVerdict.DIFFERENT,
         "2.18",
+        0,
         List.of("TLC warns: x was changed while it is specified as UNCHANGED"),
         established("sound", Sides.DIFFERENT).deciding("NoAssertionInv", true));
   }
@@ -148,6 +150,7 @@ class CaseReportTest {
         null,
         CaseVerdict.UNFINISHED,
         null,
+        0,
         List.of(),
         established("seed", Sides.UNFINISHED).searched(List.of()));
   }
@@ -167,7 +170,7 @@ class CaseReportTest {
 
   @Test
   void propertiesUndecidedAtTheTimeLimitAreReported() {
-    var report = unfinished(new Expected(1500, 2600, 12, "ab", List.of(), List.of()));
+    var report = unfinished(new Expected(1500, 2600, 12, "ab", false, List.of(), List.of()));
     assertEquals(
         """
         model, variant  states  steps  depth  equal  seconds  result
@@ -208,7 +211,7 @@ class CaseReportTest {
   /// Returns the report of a case for which only the kernel was explored.
   private static CaseReport alone() {
     return new CaseReport(
-        work("sound", new Expected(1500, 2600, 12, "", List.of(), List.of())),
+        work("sound", new Expected(1500, 2600, 12, "", false, List.of(), List.of())),
         null,
         KERNEL,
         false,
@@ -223,6 +226,7 @@ class CaseReportTest {
         null,
         CaseVerdict.AS_EXPECTED,
         null,
+        0,
         List.of(),
         established("sound", Sides.TOO_LARGE).deciding("NoAssertionInv", true));
   }

@@ -25,7 +25,7 @@ import tern.engine.text.Plain;
 final class JUnitXmlTest {
 
   private static Expected expecting(Manifest.Violation... violations) {
-    return new Expected(1500, 2600, 12, "ab", List.of(), List.of(violations));
+    return new Expected(1500, 2600, 12, "ab", false, List.of(), List.of(violations));
   }
 
   private static Manifest.Violation known(String name, int steps) {

@@ -62,7 +62,7 @@ class ManifestCheckTest {
   }
 
   private static Expected expected(long distinct, String hash, Manifest.Violation... violations) {
-    return new Expected(distinct, 20, 5, hash, List.of(), List.of(violations));
+    return new Expected(distinct, 20, 5, hash, false, List.of(), List.of(violations));
   }
 
   private static Manifest.Violation known(int steps) {
@@ -77,7 +77,7 @@ class ManifestCheckTest {
   private record Kernel(KernelResults findings, Outcome outcome) {}
 
   private static CaseReport check(Case work, @Nullable TlcResult tlc, Kernel kernel) {
-    var spec = SpecResults.of(tlc, kernel.outcome(), TlcOnlyResults.NONE);
+    var spec = SpecResults.of(tlc, 0, kernel.outcome(), TlcOnlyResults.NONE);
     return ManifestCheck.check(
         work, new CaseJob.Found(spec, kernel.findings(), List.of()), "2.18", List.of());
   }
@@ -171,7 +171,8 @@ class ManifestCheckTest {
   @Test
   void aTemporalPropertyHoldsOnlyIfTlcFinishes() {
     var ends =
-        new Expected(10, 20, 5, "ab", List.of("EverythingEndsProp"), List.<Manifest.Violation>of());
+        new Expected(
+            10, 20, 5, "ab", false, List.of("EverythingEndsProp"), List.<Manifest.Violation>of());
     assertTrue(holds(check(work(ends), tlc(), kernel(NONE, equal(0)))));
     var cancelled = tlc(new tern.tla.tlc.Verdict.Cancelled(), 3, 4);
     assertFalse(holds(check(work(ends), cancelled, kernel(NONE, new Outcome.Unfinished(2)))));

@@ -24,7 +24,7 @@ final class TlcCacheTest {
   }
 
   private static TlcCache.Entry entry(int states) {
-    return new TlcCache.Entry(states, 21, 1, 5, 2, new GraphDigest("ab" + states, "cd"));
+    return new TlcCache.Entry(states, 21, 1, 5, 2, 100, new GraphDigest("ab" + states, "cd"));
   }
 
   @Test

@@ -101,7 +101,7 @@ final class TlcInputsTest {
     var use = new TlcUse.Cached(new TlcCache(cache), false);
     var slot = CacheSlot.of(use, inputs("a"), runs("a", "A.tla", "")).orElseThrow();
     write("a/spec/B.tla", "changed");
-    slot.write(new TlcCache.Entry(1, 1, 1, 1, 0, new GraphDigest("ab", "cd")));
+    slot.write(new TlcCache.Entry(1, 1, 1, 1, 0, 0, new GraphDigest("ab", "cd")));
     assertFalse(Files.exists(cache));
   }
 }

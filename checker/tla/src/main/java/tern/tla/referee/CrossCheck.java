@@ -1,4 +1,4 @@
-package tern.binding.referee;
+package tern.tla.referee;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toCollection;
@@ -11,46 +11,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tern.binding.referee.EvaluatorAlone.Transition;
-import tern.binding.spec.SpecSafety;
-import tern.checker.engine.InvalidProtocolException;
-import tern.checker.engine.Path;
-import tern.checker.value.SpecState;
+import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
-import tern.engine.explore.StateGraph;
-import tern.engine.system.Question;
 import tern.tla.load.SpecEvaluator;
 import tern.tla.trace.NamedCall;
 
 /// Asks TLC the questions that the evaluator answers. A question that the evaluator leaves to TLC
 /// needs no second opinion. Each method may throw a [Disagreement], or TLC's own exception.
-record CrossCheck(SpecEvaluator tlc, EvaluatorAlone own) {
+public record CrossCheck(SpecEvaluator tlc, EvaluatorAlone own) {
   private static final int STATES_PER_REQUEST = 64;
 
-  /// The evaluator and TLC have different answers.
-  static final class Disagreement extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
-    /// Creates the exception for an action or a formula, which is the `subject`.
-    Disagreement(@Nullable Value state, Object subject, Object ofEvaluator, Object ofTlc) {
-      super(
-          "Tern's evaluator and TLC differ on %s%s: the evaluator gives %s, and TLC gives %s"
-              .formatted(
-                  subject, state == null ? "" : " in the state " + state, ofEvaluator, ofTlc));
-    }
-  }
-
   /// Compares the assumptions, which TLC has found true as it loaded the spec.
-  void assumptions() {
-    requireSame(/* state= */ null, "an ASSUME", own.acceptsAssumptions(), true);
+  ///
+  /// @param state any state of the spec
+  public void assumptions(Value state) {
+    requireSame(/* state= */ null, "an ASSUME", own.acceptsAssumptions(state), true);
   }
 
-  void initialStates(List<SpecState> starts) {
-    var ofEvaluator = new LinkedHashSet<>(starts.stream().map(SpecState::variables).toList());
+  public void initialStates(List<Value> starts) {
+    var ofEvaluator = new LinkedHashSet<>(starts);
     var ofTlc = new LinkedHashSet<>(tlc.service().initialStates());
     for (var state : onlyInOne(ofEvaluator, ofTlc).toList()) {
       requireSame(
@@ -58,41 +42,36 @@ record CrossCheck(SpecEvaluator tlc, EvaluatorAlone own) {
     }
   }
 
-  /// Requires that TLC allows each step of a trace.
-  void trace(Path<SpecState, NamedCall> path) {
+  /// Requires that TLC allows each step of a trace, which begins in the state `start`.
+  public void trace(Value start, List<Transition> steps) {
+    var states = Stream.concat(Stream.of(start), steps.stream().map(Transition::next)).toList();
     var ownSteps =
-        IntStream.range(0, path.length())
-            .filter(it -> own.steps(path.state(it).variables()).isPresent())
+        IntStream.range(0, steps.size())
+            .filter(it -> own.steps(states.get(it)).isPresent())
             .boxed()
             .toList();
-    var sources = ownSteps.stream().map(it -> path.state(it).variables()).toList();
-    var ofTlc = inBatches(sources, this::stepsOfTlc).iterator();
+    var ofTlc = inBatches(ownSteps.stream().map(states::get).toList(), this::stepsOfTlc).iterator();
     for (int i : ownSteps) {
-      var step = path.steps().get(i);
-      var taken = new Transition(step.event(), step.next().variables(), /* isCutOff= */ false);
+      var taken = steps.get(i);
       var allowed = ofTlc.next();
       if (allowed.stream().noneMatch(taken::isSameStep)) {
-        throw disagreement(path.state(i).variables(), step.event(), Set.of(taken), allowed);
+        throw disagreement(states.get(i), taken.action(), Set.of(taken), allowed);
       }
     }
   }
 
-  /// Requires that TLC also finds a property violated at the end of a trace.
-  void violation(String name, Path<SpecState, NamedCall> path) {
-    var last = path.last().variables();
-    boolean isOfStart = name.endsWith(SpecSafety.INITIALLY) || path.length() == 0;
-    var from = isOfStart ? null : path.state(path.length() - 1).variables();
-    var property = name.replace(SpecSafety.INITIALLY, "");
-    if (own.properties(from, last).containsKey(property)) {
-      var violated = tlc.service().violatedBy(List.of(property), from, last);
-      requireSameProperties(from, last, Map.of(property, false), violated);
+  /// Requires that TLC also finds a step to violate a property, or without `from` an initial state.
+  public void violation(String property, @Nullable Value from, Value to) {
+    if (own.properties(from, to).containsKey(property)) {
+      var violated = tlc.service().violatedBy(List.of(property), from, to);
+      requireSameProperties(from, to, Map.of(property, false), violated);
     } else {
-      violation(name, last);
+      violation(property, to);
     }
   }
 
   /// Requires that TLC also finds a state to violate an invariant, or to be a deadlock.
-  void violation(String name, Value state) {
+  public void violation(String name, Value state) {
     if (tlc.invariants().contains(name) && own.values(state).containsKey(name)) {
       var value = tlc.service().values(List.of(name), state).getFirst();
       requireSame(state, name, Value.of(false), value);
@@ -102,12 +81,15 @@ record CrossCheck(SpecEvaluator tlc, EvaluatorAlone own) {
   }
 
   /// Compares the invariants and the constraints in some states, and all their steps.
-  void states(List<Value> states) {
+  ///
+  /// @param isExpanded whether a search computes the steps of a state
+  public void states(List<Value> states, Predicate<Value> isExpanded) {
     values(states);
     var expanded = new LinkedHashMap<Value, Set<Transition>>();
     states.stream()
-        .filter(own::isExpanded)
-        .forEach(state -> own.steps(state).ifPresent(it -> expanded.put(state, it)));
+        .filter(isExpanded)
+        .forEach(state ->
+            own.steps(state).ifPresent(it -> expanded.put(state, new LinkedHashSet<>(it))));
     var ofTlc = inBatches(List.copyOf(expanded.keySet()), this::stepsOfTlc).iterator();
     expanded.forEach((state, steps) -> requireSameSteps(state, steps, ofTlc.next()));
     expanded.forEach((state, steps) -> properties(state, targets(steps.stream())));
@@ -116,61 +98,13 @@ record CrossCheck(SpecEvaluator tlc, EvaluatorAlone own) {
   }
 
   /// Compares each `PROPERTY` on the steps from a state, or without `from` in one initial state.
-  void properties(@Nullable Value from, List<Value> targets) {
+  public void properties(@Nullable Value from, List<Value> targets) {
     byNames(targets, it -> own.properties(from, it))
         .forEach((names, group) -> {
           var violated = tlc.service().violatedByEach(names, from, keys(group)).iterator();
           group.forEach(
               it -> requireSameProperties(from, it.getKey(), it.getValue(), violated.next()));
         });
-  }
-
-  /// Requires that a search has had the answers on which TLC has just agreed in one of its states.
-  /// The search has had other memos, so a fault in these would otherwise go unnoticed.
-  void search(StateGraph<Object, Object> graph, int number) {
-    var state = ((SpecState) graph.state(number)).variables();
-    requireKnown(graph, state, own.values(state));
-    var steps = own.steps(state).orElse(Set.of());
-    Set<Transition> stored = steps.isEmpty() ? Set.of() : storedSteps(graph, number);
-    for (var step : steps) {
-      if (step.isCutOff()) {
-        requireKnown(graph, step.next(), own.values(step.next()));
-      } else if (!stored.contains(step)) {
-        throw disagreement(state, step.action(), stored, steps);
-      }
-      var truths = new LinkedHashMap<String, Value>();
-      own.properties(state, step.next()).forEach((name, it) -> truths.put(name, Value.of(it)));
-      requireKnown(graph, state, truths);
-    }
-  }
-
-  /// Returns the steps from a state, up to the first whose successor the graph lacks.
-  private static Set<Transition> storedSteps(StateGraph<Object, Object> graph, int number) {
-    var steps = new LinkedHashSet<Transition>();
-    try {
-      graph.forEachStep(
-          number,
-          (action, next) -> {
-            var state = ((SpecState) graph.state(next)).variables();
-            steps.add(new Transition((NamedCall) action, state, /* isCutOff= */ false));
-          });
-    } catch (InvalidProtocolException ignored) {
-      // The caller reports that step.
-    }
-    return steps;
-  }
-
-  /// Requires that a search has found each property violated that is false in a state.
-  private static void requireKnown(
-      StateGraph<Object, Object> graph, Value state, Map<String, Value> values) {
-    if (values.containsValue(Value.of(false))) {
-      for (var verdict : graph.verdicts()) {
-        if (verdict.holds() && verdict.kind() != Question.Kind.REACH) {
-          var truth = values.getOrDefault(verdict.name(), Value.of(true));
-          requireSame(state, verdict.name(), Value.of(true), truth);
-        }
-      }
-    }
   }
 
   private void values(List<Value> states) {
@@ -235,14 +169,16 @@ record CrossCheck(SpecEvaluator tlc, EvaluatorAlone own) {
     }
   }
 
-  private static Disagreement disagreement(
-      Value from, NamedCall action, Set<Transition> steps, Set<Transition> ofTlc) {
+  /// Returns the exception for an action of which the evaluator has `steps`, and TLC has others.
+  public static Disagreement disagreement(
+      Value from, ActionCall action, Set<Transition> steps, Set<Transition> ofTlc) {
+    var call = NamedCall.of(action.name(), List.of(), action.parameters());
     return new Disagreement(
-        from, action, describe(from, action, steps), describe(from, action, ofTlc));
+        from, call, describe(from, action, steps), describe(from, action, ofTlc));
   }
 
   /// Describes each step of an action by its changes.
-  private static String describe(Value from, NamedCall action, Set<Transition> steps) {
+  private static String describe(Value from, ActionCall action, Set<Transition> steps) {
     var texts = steps.stream().filter(it -> it.action().equals(action)).map(it -> it.text(from));
     return texts.sorted().reduce((first, second) -> first + " or " + second).orElse("no step");
   }

@@ -1,0 +1,141 @@
+package tern.tla.referee;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tern.checker.tlc.ActionCall;
+import tern.checker.value.Value;
+import tern.tla.eval.Code;
+import tern.tla.eval.Evaluator;
+import tern.tla.eval.Numbering;
+import tern.tla.eval.TranslatedSpec;
+import tern.tla.eval.value.Undefined;
+import tern.tla.formula.Formula;
+import tern.tla.formula.ResolvedSpec;
+import tern.tla.load.SpecEvaluator;
+
+/// The answers of the evaluator alone, as plain values. Those that it leaves to TLC are missing.
+/// Not thread-safe.
+public final class EvaluatorAlone {
+  private final SpecEvaluator spec;
+  private final ResolvedSpec resolved;
+  private final TranslatedSpec translated;
+  private final Numbering numbering;
+  private final Evaluator evaluator;
+  private final List<Code> constraints;
+  private final Map<String, Code> formulas;
+  private final List<String> properties;
+  private final IdentityHashMap<Formula, Code> codes = new IdentityHashMap<>();
+  private final Map<Integer, ActionCall> actions = new HashMap<>();
+
+  /// The numbers of the state whose steps were computed last, and of its successors.
+  private final IdentityHashMap<Value, int[]> recent = new IdentityHashMap<>();
+
+  /// Prepares the answers about a translated spec.
+  ///
+  /// @param formulas the code of the invariants, the constraints and any further operators
+  /// @param properties each `PROPERTY` that is checked
+  public EvaluatorAlone(
+      SpecEvaluator spec,
+      ResolvedSpec resolved,
+      TranslatedSpec translated,
+      Map<String, Code> formulas,
+      List<String> properties) {
+    this.spec = spec;
+    this.resolved = resolved;
+    this.translated = translated;
+    this.numbering = translated.numbering();
+    this.evaluator = translated.evaluator();
+    this.constraints = spec.constraints().stream().map(translated::formula).toList();
+    this.formulas = formulas;
+    this.properties = properties;
+  }
+
+  /// Returns the number of values that the evaluator keeps.
+  int size() {
+    return numbering.pool().size();
+  }
+
+  private int[] numbers(Value state) {
+    int[] known = recent.get(state);
+    return known != null ? known : numbering.numbers(state, it -> spec.service().isModelValue(it));
+  }
+
+  /// Whether no assumption is false. The evaluator needs a state, which may be any.
+  boolean acceptsAssumptions(Value state) {
+    int[] any = numbers(state);
+    return resolved.assumptions().stream()
+        .allMatch(it -> ifDefined(() -> evaluator.holds(code(it), any)).orElse(true));
+  }
+
+  /// Returns the value of each invariant, constraint and further operator.
+  public Map<String, Value> values(Value state) {
+    int[] numbers = numbers(state);
+    var values = new LinkedHashMap<String, Value>();
+    formulas.forEach((name, code) ->
+        ifDefined(() -> numbering.value(evaluator.value(code, numbers)))
+            .ifPresent(it -> values.put(name, it)));
+    return values;
+  }
+
+  /// Returns whether each `PROPERTY` allows a step, or without `from` an initial state.
+  public Map<String, Boolean> properties(@Nullable Value from, Value to) {
+    var truths = new LinkedHashMap<String, Boolean>();
+    resolved
+        .properties()
+        .forEach((name, safety) -> {
+          if (properties.contains(name)) {
+            int[] next = numbers(to);
+            ifDefined(() ->
+                    from == null
+                        ? evaluator.holds(code(safety.initially()), next)
+                        : evaluator.holds(code(safety.everyStep()), numbers(from), next))
+                .ifPresent(it -> truths.put(name, it));
+          }
+        });
+    return truths;
+  }
+
+  /// Returns all steps from a state. A step occurs twice if two branches of an action allow it.
+  public Optional<List<Transition>> steps(Value state) {
+    int[] from = numbers(state);
+    recent.clear();
+    recent.put(state, from);
+    return ifDefined(() -> {
+      var successors = evaluator.successors(from);
+      var steps = new ArrayList<Transition>(successors.count());
+      for (int i = 0; i < successors.count(); i++) {
+        int[] to = new int[from.length];
+        successors.copyState(i, to);
+        var action = actions.computeIfAbsent(successors.event(i), numbering::action);
+        var next = numbering.state(to);
+        recent.put(next, to);
+        steps.add(new Transition(action, next, isCutOff(from, to)));
+      }
+      return steps;
+    });
+  }
+
+  private boolean isCutOff(int[] from, int[] to) {
+    return !constraints.stream().allMatch(it -> evaluator.holds(it, to))
+        || !evaluator.holds(code(resolved.actionConstraint()), from, to);
+  }
+
+  private Code code(Formula formula) {
+    return codes.computeIfAbsent(formula, translated::translate);
+  }
+
+  private static <T> Optional<T> ifDefined(Supplier<T> evaluation) {
+    try {
+      return Optional.of(evaluation.get());
+    } catch (Undefined _) {
+      return Optional.empty();
+    }
+  }
+}
