@@ -65,6 +65,7 @@ public final class KernelReflection {
 
   private static Component component(RecordComponent component) {
     var accessor = component.getAccessor();
+    accessor.setAccessible(true); // spares the access check in each call
     return new Component(
         component.getName(), type(component.getGenericType()), owner -> call(accessor, owner));
   }

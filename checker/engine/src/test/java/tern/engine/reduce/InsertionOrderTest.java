@@ -122,7 +122,9 @@ class InsertionOrderTest {
               return steps;
             });
 
-    var result = Check.of(members).always("Room", it -> it.size() < 7).maxStates(200).run();
+    // With several threads, the order that is stored for a set need not be that of its trace.
+    var result =
+        Check.of(members).always("Room", it -> it.size() < 7).maxStates(200).threads(1).run();
 
     assertEquals(7, result.violations().getFirst().path().length());
     assertFalse(result.graph().complete());

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -108,6 +109,9 @@ public final class RefereedSpec {
   ///
   /// @throws Disagreement if it finds a violation, and TLC does not
   public Optional<StateFacts> facts(Value state) {
+    if (Thread.currentThread().isInterrupted()) { // the evaluator polls only in loops
+      throw new CancellationException("the evaluation of the spec was interrupted");
+    }
     if (own.size() > MAX_VALUES) {
       own = translate();
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import tern.checker.engine.Step;
 import tern.harness.StateMachine;
 import tern.tla.tlc.SpecService;
@@ -155,30 +155,31 @@ final class ReplayHistoryTest {
     assertEquals(4, replay(3, 3, module));
   }
 
-  /// The replay never ends by itself: it has too many states, or TLC takes too long over one.
+  /// The replay never ends by itself: it has too many states, or one takes too long to evaluate.
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "Top == n",
-        "Top == IF n > 3 /\\ \\E i, j \\in 0..999999 : i + j < x - x THEN 0 ELSE n"
-      })
-  void anInterruptEndsAReplayAndItsProcess(String top) throws IOException, InterruptedException {
-    var module = counter(top);
+  @CsvSource({
+    "false, 100000000, RefereedSpec.facts",
+    "true, 100000000, RefereedSpec.facts",
+    "true, 100, SpecAnswers.take"
+  })
+  void anInterruptEndsAReplayAndItsProcess(boolean hangs, int states, String place)
+      throws IOException, InterruptedException {
+    var module =
+        counter(
+            hangs
+                ? "Top == IF n > 3 /\\ \\E i, j \\in 0..999999 : i + j < x - x THEN 0 ELSE n"
+                : "Top == n");
     var process = keptProcess(module);
     int many = 100_000_000;
     var endless = SameGraph.of(new Counter(many, many), module);
-    var replay = new FutureTask<>(() -> endless.replay(many, 1));
+    var replay = new FutureTask<>(() -> endless.replay(states, 1));
     var thread = Thread.ofPlatform().daemon().start(replay);
-    while (thread.isAlive() && !waitsForSteps(thread)) {
+    while (thread.isAlive() && !List.of(thread.getStackTrace()).toString().contains(place)) {
       Thread.sleep(10);
     }
     thread.interrupt();
     var failure = assertThrows(ExecutionException.class, replay::get);
     assertInstanceOf(IllegalStateException.class, failure.getCause());
     assertFalse(process.isRunning());
-  }
-
-  private static boolean waitsForSteps(Thread thread) {
-    return List.of(thread.getStackTrace()).toString().contains("SpecAnswers.take");
   }
 }

@@ -51,7 +51,7 @@ final class RefereedSpecTest {
     var config = "INIT Init NEXT Next INVARIANT Safe CONSTANTS Rare = 0 Limit = 5000";
     try (var spec = SpecEvaluator.of(new TlcSpec(module, config), TlcJar.bundled())) {
       var evaluator = RefereedSpec.of(spec, List.of(), /* sampleSize= */ 10).orElseThrow();
-      IntStream.range(0, 5_000).forEach(it -> evaluator.facts(state(it)).orElseThrow());
+      assertTrue(IntStream.range(0, 5_000).allMatch(it -> evaluator.facts(state(it)).isPresent()));
       assertTrue(evaluator.facts(state(5_000)).isEmpty());
       assertEquals(10, evaluator.review());
 
