@@ -105,7 +105,7 @@ public final class ValueEncoder {
   /// and returns false. Otherwise writes its tag and size and returns true; the caller must then
   /// write the elements.
   private boolean beginComposite(Value value, int tag, int size) {
-    if (writeKnown(value)) {
+    if (size > 0 && writeKnown(value)) {
       return false;
     }
     out.writeByte(tag);

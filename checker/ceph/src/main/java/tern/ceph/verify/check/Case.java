@@ -48,11 +48,25 @@ public record Case(
   /// faster than comparing the kernel with the spec.
   private static final long FASTER_ALONE = 300;
 
+  /// The same speed-up for a graph that is also hashed, which takes most of the time.
+  private static final long FASTER_HASHED = 60;
+
+  /// The most states of a large model that are hashed without a comparison.
+  private static final long MAX_HASHED = 1_000_000;
+
   /// Estimates the work of checking this case. The unit is the work of comparing one state with
   /// TLC.
   public long cost() {
     long states = expected == null ? USUAL_STATES : expected.distinct();
-    return START_STATES + (large ? states / FASTER_ALONE : states);
+    return START_STATES + (large ? states / (isHashed() ? FASTER_HASHED : FASTER_ALONE) : states);
+  }
+
+  /// Whether the kernel's graph is hashed even if it is not compared with the spec's.
+  boolean isHashed() {
+    return !large
+        || (expected != null
+            && !expected.graphHash().isEmpty()
+            && expected.distinct() <= MAX_HASHED);
   }
 
   /// Whether the manifest says that TLC cannot search this case.

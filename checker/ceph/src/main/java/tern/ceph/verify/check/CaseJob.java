@@ -41,10 +41,6 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
   /// The outcome if time runs out before any state has been compared.
   private static final Outcome NOT_STARTED = new Outcome.Unfinished(0);
 
-  /// The most states of a large model that are hashed without a comparison. Hashing takes several
-  /// times as long as exploring.
-  private static final int MAX_HASHED = 1_000_000;
-
   /// The results of the spec and of the kernel for one case.
   record Found(SpecResults spec, KernelResults kernel, List<Vacuity> vacuities) {
     Found with(TlcResult other) {
@@ -128,12 +124,10 @@ record CaseJob(Case work, SpecJob spec, int threads, Deadline deadline, Progress
         || result.verdict() instanceof Verdict.StepPropertyViolated;
   }
 
-  /// Returns the results of a case whose graph is not compared with TLC's. The graph's hash is
-  /// still computed, unless the graph is incomplete, or is large and either has no expected hash or
-  /// more than [#MAX_HASHED] states.
+  /// Returns the results of a case whose graph is not compared with the spec's. The graph's hash is
+  /// still computed, unless the graph is incomplete or too large.
   private SpecResults withoutComparison(StateGraph<Cluster, Event> graph, TlcOnlyResults tlcOnly) {
-    boolean hasExpectedHash = work.expected() != null && !work.expected().graphHash().isEmpty();
-    if (!graph.complete() || (work.large() && (!hasExpectedHash || graph.size() > MAX_HASHED))) {
+    if (!graph.complete() || !work.isHashed()) {
       var outcome = graph.complete() ? new Outcome.Alone() : NOT_STARTED;
       return SpecResults.withoutHash(outcome, tlcOnly);
     }
