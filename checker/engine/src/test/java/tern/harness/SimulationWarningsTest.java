@@ -1,6 +1,7 @@
 package tern.harness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -237,14 +238,20 @@ final class SimulationWarningsTest {
         simulate((sim, it) -> {
           var turn = new Semaphore(0);
           var end = new Semaphore(0);
+          var stepping = new AtomicReference<>(Thread.currentThread());
           Thread.startVirtualThread(() -> {
             turn.acquireUninterruptibly();
             it.count++;
+            // On a busy machine, this thread could otherwise end before the step has to wait.
+            while (requireNonNull(stepping.get()).getState() != Thread.State.WAITING) {
+              Thread.onSpinWait();
+            }
             end.release();
           });
           once(
               sim,
               () -> {
+                stepping.set(Thread.currentThread());
                 turn.release();
                 end.acquireUninterruptibly();
               });
