@@ -48,7 +48,7 @@ public record Case(
   /// faster than comparing the kernel with the spec.
   private static final long FASTER_ALONE = 300;
 
-  /// The same speed-up for a graph that is also hashed, which takes most of the time.
+  /// The speed-up from skipping TLC if the kernel's graph is hashed, which takes most of the time.
   private static final long FASTER_HASHED = 60;
 
   /// The most states of a large model that are hashed without a comparison.
