@@ -19,7 +19,7 @@ import tern.tla.wire.PropertyShape;
 /// Runs the two replays of [SameGraph], which compare a protocol with its spec as [Conformance]
 /// does, but only in the states of some behaviours.
 record SpecReplay<S, E>(SpecComparison<S, E> comparison, TlcJar jar) {
-  /// The number of states up to which TLC alone is as fast as the evaluator with its sample.
+  /// The number of states up to which TLC answers alone, since a sample would have half of them.
   private static final int TINY = 2 * RefereedSpec.SMALL_SAMPLE;
 
   /// The number of states up to which a replay has a small sample.
