@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
@@ -35,6 +36,7 @@ import tern.engine.text.Warning;
 @Execution(CONCURRENT) // the tests mostly wait
 final class TimedWaitsTest {
   private static final long TIMEOUT_MILLIS = 150;
+  private static final int SLICES = 3;
   private static final List<String> EARLY_READ = List.of("StayBusy at a", "Read at a");
   private static final String THROWS = "throws IllegalStateException";
 
@@ -101,8 +103,36 @@ final class TimedWaitsTest {
     }
   }
 
+  private interface TimedWait {
+    boolean succeedsWithin(long millis) throws Exception;
+  }
+
+  /// Waits for `TIMEOUT_MILLIS` in all. Tern samples the waiting thread, and so would miss a single
+  /// wait that ends during a pause of the JVM. A search replays its violation, but these tests take
+  /// one walk.
+  private static boolean inSlices(TimedWait wait) throws Exception {
+    for (int i = 0; i < SLICES; i++) {
+      if (wait.succeedsWithin(TIMEOUT_MILLIS / SLICES)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private static void await(Future<?> future) throws Exception {
-    future.get(TIMEOUT_MILLIS, MILLISECONDS);
+    if (!inSlices(millis -> completesWithin(future, millis))) {
+      throw new TimeoutException();
+    }
+  }
+
+  private static boolean completesWithin(Future<?> future, long millis)
+      throws InterruptedException, ExecutionException {
+    try {
+      future.get(millis, MILLISECONDS);
+      return true;
+    } catch (TimeoutException _) {
+      return false;
+    }
   }
 
   /// Returns a future that a real thread completes.
@@ -237,7 +267,7 @@ final class TimedWaitsTest {
               .once(
                   "Read",
                   () -> {
-                    awaitOnce(monitor);
+                    awaitOn(monitor, it.ready);
                     it.requireReady();
                   });
         },
@@ -250,11 +280,15 @@ final class TimedWaitsTest {
     }
   }
 
-  @SuppressWarnings("WaitNotInLoop") // it gives up after one timeout
-  private static void awaitOnce(Object monitor) throws InterruptedException {
-    synchronized (monitor) {
-      monitor.wait(TIMEOUT_MILLIS);
-    }
+  @SuppressWarnings("WaitNotInLoop") // the loop is that of the slices
+  private static void awaitOn(Object monitor, Future<?> cause) throws Exception {
+    var _ =
+        inSlices(millis -> {
+          synchronized (monitor) {
+            monitor.wait(millis);
+          }
+          return cause.isDone();
+        });
   }
 
   @Test
@@ -267,7 +301,7 @@ final class TimedWaitsTest {
               "Read",
               () -> {
                 it.isWrong = true;
-                while (queue.poll(TIMEOUT_MILLIS, MILLISECONDS) != null) {
+                while (inSlices(millis -> queue.poll(millis, MILLISECONDS) != null)) {
                   it.isWrong = false;
                 }
               });
@@ -332,7 +366,8 @@ final class TimedWaitsTest {
 
   @Test
   void aRaceBesideARealThreadIsNotDecided() {
-    assertOnlyReplayFails(racesAfter(() -> disk(TIMEOUT_MILLIS).get(10, SECONDS)), EARLY_READ);
+    assertOnlyReplayFails(
+        racesAfter(() -> inSlices(millis -> disk(millis).get(10, SECONDS) == null)), EARLY_READ);
   }
 
   /// One node waits briefly for its task, and ignores the outcome. Another has a race.
@@ -351,7 +386,7 @@ final class TimedWaitsTest {
                     if (!onMonitor) {
                       it.awaitOrGiveUp();
                     } else if (!it.ready.isDone()) {
-                      awaitOnce(monitor);
+                      awaitOn(monitor, it.ready);
                     }
                     hasWaited.set(true);
                   });
