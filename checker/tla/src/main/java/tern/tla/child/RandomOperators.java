@@ -1,7 +1,6 @@
 package tern.tla.child;
 
 import java.util.List;
-import java.util.stream.Stream;
 import tern.tla.child.tree.SpecTree;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
@@ -15,8 +14,7 @@ final class RandomOperators {
   private final boolean occurInSteps;
 
   RandomOperators(ITool tool) {
-    var next = Stream.ofNullable(tool.getNextStateSpec()).map(it -> it.pred).toList();
-    var tree = new SpecTree(tool, next);
+    var tree = SpecTree.ofSteps(tool);
     this.occurInSteps = NAMES.stream().flatMap(tree::usesOfNative).findAny().isPresent();
   }
 

@@ -105,7 +105,7 @@ final class RemarkFinder {
       if (tree.usesOfNative(operator).findAny().isEmpty()) {
         continue;
       }
-      var inSteps = steps().usesOfNative(operator).toList();
+      var inSteps = SpecTree.ofSteps(tool).usesOfNative(operator).toList();
       var init =
           Stream.iterate(0, i -> i < tool.getInitStateSpec().size(), i -> i + 1)
               .map(i -> tool.getInitStateSpec().elementAt(i).pred);
@@ -139,16 +139,11 @@ final class RemarkFinder {
             .toList());
   }
 
-  private SpecTree steps() {
-    return new SpecTree(
-        tool, Stream.ofNullable(tool.getNextStateSpec()).map(it -> it.pred).toList());
-  }
-
   /// Looks for `CHOOSE x \in S : TRUE` in an action, where `S` names a variable. That leaves out a
   /// helper such as a sum, whose set is a parameter.
   private void findFixedChoices() {
     addAtFirst(
-        steps()
+        SpecTree.ofSteps(tool)
             .callsOf(ToolGlobals.OPCODE_bc)
             .filter(it ->
                 it.getLevel() > LevelConstants.ConstantLevel
@@ -160,6 +155,9 @@ final class RemarkFinder {
 
   private void findDroppedOverrides() {
     var overrides = LibraryOverrides.of(location);
+    if (overrides.classes().isEmpty()) {
+      return;
+    }
     // An operator of a LET has no override, but a name such as I occurs in many class files.
     Set<OpDefNode> local =
         tree.nodes()

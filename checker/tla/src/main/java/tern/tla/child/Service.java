@@ -37,8 +37,8 @@ final class Service {
     this.threads = job.readCount();
     Messages.listen();
     this.spec = LoadedSpec.read(location, threads);
-    var used = UsedDefinitions.of(spec.tool(), location).tree();
-    ModelValues.declare(new StateScan(spec), used, location);
+    var used = UsedDefinitions.of(spec.tool(), location);
+    ModelValues.declare(new StateScan(spec), used::tree, location);
     StateLevel.refuseIfIgnored(used);
     requireNextStateRelation(spec.tool());
   }

@@ -3,7 +3,6 @@ package tern.tla.child;
 import java.util.Comparator;
 import java.util.List;
 import tern.tla.child.tree.FaultException;
-import tern.tla.child.tree.SpecTree;
 import tern.tla.child.tree.TlcErrors;
 import tern.tla.wire.Fault;
 import tla2sany.semantic.NumeralNode;
@@ -22,9 +21,12 @@ final class StateLevel {
   private StateLevel() {}
 
   /// Throws a [FaultException] if the definitions may ask for the level, and TLC would not fail.
-  static void refuseIfIgnored(SpecTree used) {
-    if (ClassLoader.getSystemResource(READER) == null
-        || used.nodes().noneMatch(StateLevel::isKey)) {
+  static void refuseIfIgnored(UsedDefinitions definitions) {
+    if (ClassLoader.getSystemResource(READER) == null) {
+      return;
+    }
+    var used = definitions.tree();
+    if (used.nodes().noneMatch(StateLevel::isKey)) {
       return;
     }
     var first =

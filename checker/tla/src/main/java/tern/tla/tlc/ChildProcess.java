@@ -20,6 +20,8 @@ import tern.tla.wire.FrameStream;
 /// A child JVM that runs TLC, with its temporary working directory. The child is killed and the
 /// directory deleted on [#close], or when this JVM exits.
 final class ChildProcess implements AutoCloseable {
+  private static final String PATCHED_FILE = "patched.zip";
+
   private final TlcJar jar;
   private final Process process;
   private final Path directory;
@@ -83,8 +85,8 @@ final class ChildProcess implements AutoCloseable {
     }
   }
 
-  private static List<String> command(
-      TlcJar jar, TlcSpec spec, Path directory, JvmOptions options) {
+  private static List<String> command(TlcJar jar, TlcSpec spec, Path directory, JvmOptions options)
+      throws IOException {
     List<String> command = new ArrayList<>();
     command.add(JavaLauncher.PATH);
     command.addAll(options.arguments());
@@ -97,7 +99,8 @@ final class ChildProcess implements AutoCloseable {
             .collect(Collectors.joining(File.pathSeparator)));
     command.add(ChildMain.class.getName());
     if (jar.isBundledVersion()) {
-      command.add(ChildMain.REPAIR);
+      Files.write(directory.resolve(PATCHED_FILE), jar.patchedClasses());
+      command.add(PATCHED_FILE);
     }
     return command;
   }

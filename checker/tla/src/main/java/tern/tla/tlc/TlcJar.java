@@ -19,6 +19,7 @@ import org.apache.commons.io.input.BOMInputStream;
 import tern.support.ClassOrigin;
 import tern.support.TextFiles;
 import tern.support.UserError;
+import tern.tla.child.patch.TlcPatches;
 
 /// The jar file of the TLA+ tools, from which TLC is run.
 public record TlcJar(Path path) {
@@ -28,6 +29,7 @@ public record TlcJar(Path path) {
   private static final long BUNDLED_CHECKSUM = 0x595184f6L;
 
   private static final Map<Path, Boolean> IS_BUNDLED = new ConcurrentHashMap<>();
+  private static final Map<Path, byte[]> PATCHED = new ConcurrentHashMap<>();
 
   /// Returns the jar on the class path. That is the one that Tern was built with, unless a program
   /// has replaced it.
@@ -83,6 +85,19 @@ public record TlcJar(Path path) {
   /// Whether this is the TLC that Tern was built with, or a copy of it. Only that one is repaired.
   public boolean isBundledVersion() {
     return IS_BUNDLED.computeIfAbsent(path, it -> checksum(it) == BUNDLED_CHECKSUM);
+  }
+
+  /// Returns the repaired classes of this jar, which must be [the bundled one][#isBundledVersion].
+  byte[] patchedClasses() {
+    return PATCHED.computeIfAbsent(path, TlcJar::patch);
+  }
+
+  private static byte[] patch(Path file) {
+    try {
+      return TlcPatches.apply(file);
+    } catch (IOException failure) {
+      throw TextFiles.unreadable(file.toString(), failure);
+    }
   }
 
   private static long checksum(Path file) {

@@ -54,7 +54,7 @@ final class ChoiceNames {
     if (next == null) {
       return signatures;
     }
-    SpecTree tree = new SpecTree(tool, List.of(next.pred));
+    SpecTree tree = SpecTree.ofSteps(tool);
     for (OpApplNode call : tree.callsOf(SpecTree.NOT_BUILT_IN).toList()) {
       if (tree.lookup(call.getOperator()) instanceof OpDefNode operator
           && (Formulas.isAction(operator) || Formulas.isAction(call))) {

@@ -163,8 +163,7 @@ public final class InnerActions {
   /// Returns the plain names under which the next-state relation calls several actions, such as
   /// `Put` for `Put \/ Left!Put`. The relation's own name is left out, since it always runs.
   static List<String> sharedNames(ITool tool) {
-    var next = tool.getNextStateSpec();
-    var tree = new SpecTree(tool, next == null ? List.of() : List.of(next.pred));
+    var tree = SpecTree.ofSteps(tool);
     Set<SemanticNode> operators = Collections.newSetFromMap(new IdentityHashMap<>());
     List<String> names = new ArrayList<>();
     for (OpApplNode call : tree.calls()) {

@@ -86,7 +86,7 @@ public final class OperatorRoles {
       relation = instance.getBody();
     }
     this.root = named != null && Formulas.isAction(named) ? named : callee(relation).orElse(null);
-    Stream<SemanticNode> calls = new SpecTree(tool, List.of(next.pred)).nodes();
+    Stream<SemanticNode> calls = SpecTree.ofSteps(tool).nodes();
     Stream.concat(Stream.ofNullable(root), calls.flatMap(it -> callee(it).stream()))
         .distinct()
         .forEach(this::noteCalls);

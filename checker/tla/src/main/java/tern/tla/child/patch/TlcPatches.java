@@ -8,17 +8,18 @@ import static tern.tla.child.patch.Patch.result;
 import static tern.tla.child.patch.Patch.test;
 
 import java.io.IOException;
-import java.lang.invoke.MethodHandles;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.zip.ZipFile;
 
 /// Restores the meaning of TLA+ where the bundled TLC computes a wrong result, by inserting calls
 /// of repairs into its classes. A number in a repair's comment is that of an issue of
 /// tlaplus/tlaplus. Three further patches repair nothing: two insert [ProbeFormulas], and
 /// [ConstantRepairs#level] shortens the start.
 ///
-/// Classes are named by strings here, since a changed one must be defined before anything loads it.
+/// This class runs in the parent JVM, and loads neither TLC nor the repairs.
 public final class TlcPatches {
   private static final String VALUE = "tlc2/value/impl/";
   private static final String MODULE = "tlc2/module/";
@@ -27,16 +28,6 @@ public final class TlcPatches {
   private static final String EVAL_IN_ONE_STATE =
       "eval(Ltla2sany/semantic/SemanticNode;Ltlc2/util/Context;Ltlc2/tool/TLCState;Ltlc2/tool/coverage/";
   private static final String LAZY_FUNCTION = VALUE + "FcnLambdaValue";
-
-  /// For each package with a patch, a class that has none, and in whose name others can be defined.
-  private static final List<String> NEIGHBOURS =
-      List.of(
-          VALUE + "Applicable",
-          MODULE + "BuiltInModuleHelper",
-          "tlc2/tool/impl/SymbolNodeValueLookupProvider",
-          "tlc2/util/IStateWriter",
-          "tla2sany/semantic/ASTConstants",
-          LIVENESS + "ILiveCheck");
 
   /// A class stands before those whose verification loads it.
   private static final List<Patch> PATCHES =
@@ -102,29 +93,20 @@ public final class TlcPatches {
 
   private TlcPatches() {}
 
-  /// Defines the changed classes. Fails if one has been loaded already.
-  public static void install() throws IOException, ReflectiveOperationException {
+  /// Returns the changed classes of the bundled TLC's jar, for [PatchedClasses#define].
+  public static byte[] apply(Path jar) throws IOException {
     var byOwner = new LinkedHashMap<String, List<Patch>>();
     for (var patch : PATCHES) {
       byOwner.computeIfAbsent(patch.owner(), _ -> new ArrayList<>()).add(patch);
     }
-    for (var entry : byOwner.entrySet()) {
-      try (var in = ClassLoader.getSystemResourceAsStream(entry.getKey() + ".class")) {
-        lookupBeside(entry.getKey())
-            .defineClass(ClassPatcher.patch(in.readAllBytes(), entry.getValue()));
+    var classes = new LinkedHashMap<String, byte[]>();
+    try (var zip = new ZipFile(jar.toFile())) {
+      for (var entry : byOwner.entrySet()) {
+        try (var in = zip.getInputStream(zip.getEntry(entry.getKey() + ".class"))) {
+          classes.put(entry.getKey(), ClassPatcher.patch(in.readAllBytes(), entry.getValue()));
+        }
       }
     }
-  }
-
-  private static MethodHandles.Lookup lookupBeside(String owner)
-      throws ReflectiveOperationException {
-    var prefix = owner.substring(0, owner.lastIndexOf('/') + 1);
-    for (var neighbour : NEIGHBOURS) {
-      if (neighbour.startsWith(prefix)) {
-        var type = ClassLoader.getSystemClassLoader().loadClass(neighbour.replace('/', '.'));
-        return MethodHandles.privateLookupIn(type, MethodHandles.lookup());
-      }
-    }
-    throw new IllegalArgumentException(owner + " has no neighbour");
+    return PatchedClasses.pack(classes);
   }
 }

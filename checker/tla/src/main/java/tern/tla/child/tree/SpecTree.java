@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tla2sany.semantic.LetInNode;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.OpArgNode;
@@ -33,10 +34,14 @@ public final class SpecTree {
   /// The [#opcode] of an operator that the spec or a standard module defines.
   public static final int NOT_BUILT_IN = 0;
 
+  /// The last result of [#ofSteps]. A large spec takes long to traverse, and many parts ask for it.
+  private static @Nullable SpecTree steps;
+
   private final ITool tool;
   private final Set<String> assigned;
   private final Set<SemanticNode> nodes;
   private final List<OpApplNode> calls = new ArrayList<>();
+  private final List<OpArgNode> operatorArguments = new ArrayList<>();
   private final Map<Integer, List<OpApplNode>> byOpcode = new HashMap<>();
 
   /// The expressions that are passed for each parameter, or substituted for each declaration.
@@ -54,12 +59,23 @@ public final class SpecTree {
     for (SemanticNode node : nodes) {
       if (node instanceof OpApplNode call) {
         note(call);
+      } else if (node instanceof OpArgNode argument) {
+        operatorArguments.add(argument);
       } else if (node instanceof SubstInNode instance) {
         for (Subst subst : instance.getSubsts()) {
           pass(subst.getOp(), subst.getExpr());
         }
       }
     }
+  }
+
+  /// Returns the tree of the next-state relation, which is empty if there is none.
+  public static synchronized SpecTree ofSteps(ITool tool) {
+    if (steps == null || !steps.tool.equals(tool)) {
+      var next = tool.getNextStateSpec();
+      steps = new SpecTree(tool, next == null ? List.of() : List.of(next.pred));
+    }
+    return steps;
   }
 
   private void note(OpApplNode call) {
@@ -98,27 +114,23 @@ public final class SpecTree {
         .flatMap(it -> byOpcode.getOrDefault(it, List.of()).stream());
   }
 
-  /// Returns the applications of an operator that TLC implements in Java.
-  private Stream<OpApplNode> callsOfNative(String name) {
-    return callsOf(NOT_BUILT_IN).filter(call -> nativeName(call).filter(name::equals).isPresent());
+  /// Returns the applications of an operator that TLC implements in Java, and the places that pass
+  /// it as an argument.
+  public Stream<SemanticNode> usesOfNative(String name) {
+    var called = callsOf(NOT_BUILT_IN).filter(it -> namesNative(it.getOperator(), name));
+    return Stream.concat(
+        called, operatorArguments.stream().filter(it -> namesNative(it.getOp(), name)));
   }
 
-  /// Returns the [#callsOfNative], and the places that pass the operator as an argument.
-  public Stream<SemanticNode> usesOfNative(String name) {
-    var arguments =
-        nodes()
-            .filter(node ->
-                node instanceof OpArgNode it && nativeName(it.getOp()).equals(Optional.of(name)));
-    return Stream.concat(callsOfNative(name), arguments);
+  private boolean namesNative(SymbolNode operator, String name) {
+    return operator instanceof OpDefNode it
+        && it.getSource().getName().toString().equals(name)
+        && isNative(it);
   }
 
   /// Returns the name of the operator if TLC implements it in Java.
   Optional<String> nativeName(OpApplNode call) {
-    return nativeName(call.getOperator());
-  }
-
-  private Optional<String> nativeName(SymbolNode name) {
-    return name instanceof OpDefNode operator && isNative(operator)
+    return call.getOperator() instanceof OpDefNode operator && isNative(operator)
         ? Optional.of(operator.getSource().getName().toString())
         : Optional.empty();
   }

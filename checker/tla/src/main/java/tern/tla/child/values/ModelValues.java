@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.tla.child.tree.FaultException;
@@ -89,13 +90,14 @@ public final class ModelValues {
   /// Prepares [#receive] for the spec that TLC has loaded.
   ///
   /// @param used the definitions whose strings may occur in a state
-  public static void declare(Scan states, SpecTree used, SpecLocation location) {
+  public static void declare(Scan states, Supplier<SpecTree> used, SpecLocation location) {
     if (ModelValue.mvs == null || ModelValue.mvs.length == 0) {
       return;
     }
     scan = states;
     Stream.of(ModelValue.mvs).forEach(model -> DECLARED.put(model.val.toString(), model));
-    used.nodes()
+    used.get()
+        .nodes()
         .filter(StringNode.class::isInstance)
         .forEach(string -> SPEC_STRINGS.add(((StringNode) string).getRep().toString()));
     try {
