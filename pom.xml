@@ -424,6 +424,14 @@
         </plugins>
       </build>
     </profile>
+    <!-- The lint's libraries as dependencies, so that .ci/run can list them. -->
+    <profile>
+      <id>lint-libraries</id>
+      <dependencies>
+        <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></dependency>
+        <dependency><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></dependency>
+      </dependencies>
+    </profile>
     <!-- `-Pexhaustive` adds the slow tests, the proof, and the page that some tests read. -->
     <profile>
       <id>exhaustive</id>
