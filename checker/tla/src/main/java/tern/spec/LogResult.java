@@ -15,12 +15,10 @@ import tern.support.TextFiles;
 import tern.support.UserError;
 import tern.tla.load.LeftOutParts;
 import tern.tla.load.SpecEvaluator;
+import tern.tla.log.LogMatch;
 import tern.tla.log.LogOptions;
 import tern.tla.log.LogOptions.Matching;
 import tern.tla.log.LogReport;
-import tern.tla.log.LogSearch;
-import tern.tla.log.RejectedLine;
-import tern.tla.log.SpecSearch;
 import tern.tla.tlc.TlcException;
 import tern.tla.trace.TraceFormatException;
 import tern.tla.wire.PropertyShape;
@@ -30,9 +28,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// The result of checking a log against a spec. Its `toString` is the report of `tern validate`.
 public final class LogResult {
-  /// One behaviour is enough to accept a log, so cheap searches that drop states come first.
-  private static final List<Integer> WIDTHS = List.of(1, 16, 256, LogSearch.MAX_CANDIDATES);
-
   private final Verdict verdict;
   private final List<String> lines;
 
@@ -67,25 +62,11 @@ public final class LogResult {
             .put("verdict", verdict.name().toLowerCase(Locale.ROOT));
   }
 
-  /// The end of a search that has accepted a log, or has dropped no state.
-  private record Searched(SpecSearch search, Optional<RejectedLine> mismatch) {
-    Verdict verdict() {
-      if (mismatch.isPresent()) {
-        return Verdict.REJECTED;
-      }
-      return search.violations().isEmpty() ? Verdict.ACCEPTED : Verdict.VIOLATED;
+  private static Verdict verdict(LogMatch match) {
+    if (match.mismatch().isPresent()) {
+      return Verdict.REJECTED;
     }
-  }
-
-  /// Thrown if too many states match a log.
-  private static final class Ambiguous extends RuntimeException {
-    private static final long serialVersionUID = 1;
-    final int steps;
-
-    Ambiguous(String message, int steps) {
-      super(message);
-      this.steps = steps;
-    }
+    return match.isAccepted() ? Verdict.ACCEPTED : Verdict.VIOLATED;
   }
 
   /// Checks the log that `in` holds, and whose name is `file`.
@@ -93,16 +74,16 @@ public final class LogResult {
   public static LogResult of(SpecEvaluator spec, String file, InputStream in, LogOptions options) {
     var log = read(file, in);
     try {
-      var searched = search(spec, file, log, options);
-      var warnings =
-          searched.verdict() == Verdict.REJECTED
-              ? spec.remarks().warnings()
-              : Stream.concat(
-                      spec.remarks().warningsOfSample().stream(),
-                      new LeftOutParts(spec).safetyDoubts().stream())
-                  .toList();
+      var match = LogMatch.of(spec, file, log, options);
+      var warnings = new ArrayList<>(match.doubt().stream().toList());
+      if (verdict(match) == Verdict.REJECTED) {
+        warnings.addAll(spec.remarks().warnings());
+      } else {
+        warnings.addAll(spec.remarks().warningsOfSample());
+        warnings.addAll(new LeftOutParts(spec).safetyDoubts());
+      }
       var doubt = warnings.stream().filter(Warning::isDoubt).map(Warning::text).findFirst();
-      if (searched.verdict() == Verdict.REJECTED
+      if (verdict(match) == Verdict.REJECTED
           && options.matching() == Matching.WHOLE
           && matchesPartially(spec, file, log, options)) {
         doubt =
@@ -110,42 +91,21 @@ public final class LogResult {
                 file
                     + " matches only if its values are read as partial; if the code logs only parts of them, add --partial, or call validatePartially");
       }
-      return describe(
-          spec, file, searched, doubt.filter(_ -> searched.verdict() != Verdict.VIOLATED));
-    } catch (Ambiguous e) {
+      return describe(spec, file, match, doubt.filter(_ -> verdict(match) != Verdict.VIOLATED));
+    } catch (LogMatch.Ambiguous e) {
       var result = new LogResult(file, Verdict.UNDECIDED, List.of());
       result.json.put("steps", e.steps);
       return result.doubting(String.valueOf(e.getMessage()));
     }
   }
 
-  private static Searched search(SpecEvaluator spec, String file, byte[] log, LogOptions options) {
-    var suspicion = ""; // the finding of the last search that has dropped states
-    for (int pass = 0; ; pass++) {
-      var search = SpecSearch.of(spec, file, log, options, WIDTHS.get(pass));
-      try {
-        var searched = new Searched(search, search.run(steps -> {}));
-        if (searched.verdict() == Verdict.ACCEPTED || search.isExhaustive()) {
-          return searched;
-        }
-        suspicion =
-            searched
-                .mismatch
-                .map(it -> "; the behaviours that were tried end before line " + it.line())
-                .orElse("; each matching behaviour that was found violates a property");
-      } catch (SpecSearch.Undecided e) {
-        throw new Ambiguous(e.getMessage() + suspicion, search.steps());
-      }
-    }
-  }
-
   private static boolean matchesPartially(
       SpecEvaluator spec, String file, byte[] log, LogOptions options) {
     try {
-      return search(spec, file, log, new LogOptions(options.ignored(), Matching.PARTIAL))
-          .mismatch
+      return LogMatch.of(spec, file, log, new LogOptions(options.ignored(), Matching.PARTIAL))
+          .mismatch()
           .isEmpty();
-    } catch (Ambiguous | TraceFormatException | TlcException ignored) {
+    } catch (LogMatch.Ambiguous | TraceFormatException | TlcException ignored) {
       return false; // the first difference stands
     }
   }
@@ -174,12 +134,13 @@ public final class LogResult {
   }
 
   private static LogResult describe(
-      SpecEvaluator spec, String file, Searched searched, Optional<String> doubt) {
-    var search = searched.search;
-    var verdict = doubt.isPresent() ? Verdict.UNDECIDED : searched.verdict();
+      SpecEvaluator spec, String file, LogMatch match, Optional<String> doubt) {
+    var search = match.search();
+    var verdict = doubt.isPresent() ? Verdict.UNDECIDED : verdict(match);
     var tlc =
         new LogReport.Tlc(spec.tlc().version(), spec.remarks().texts(Remark.Kind.TLC_WARNING));
-    var result = ofReport(spec, verdict, new LogReport(file, search, searched.mismatch, tlc));
+    var result =
+        ofReport(spec, verdict, new LogReport(file, search, match.mismatch(), tlc), match.sample());
     doubt.ifPresent(result::doubting);
     spec.remarks().all().stream()
         .filter(it -> it.kind() != Remark.Kind.TLC_WARNING)
@@ -200,7 +161,8 @@ public final class LogResult {
     return result;
   }
 
-  private static LogResult ofReport(SpecEvaluator spec, Verdict verdict, LogReport report) {
+  private static LogResult ofReport(
+      SpecEvaluator spec, Verdict verdict, LogReport report, int sample) {
     var summary =
         "%s, all allowed by %s (TLC %s)"
             .formatted(
@@ -217,10 +179,18 @@ public final class LogResult {
     var properties =
         spec.shapes().stream().filter(PropertyShape::hasLiveness).map(PropertyShape::name).toList();
     properties.forEach(it -> notes.add("not checked: the liveness of " + it));
+    if (sample > 0) {
+      notes.add(
+          "Tern's evaluator computed the spec's steps, and TLC agrees on "
+              + Text.count(sample, "state"));
+    }
     var result = new LogResult(report.file(), verdict, report.lines(summary, notes));
     result.warningLines.addAll(report.warningLines());
     report.addCounts(result.json.put("agrees", report.mismatch().isEmpty()));
     properties.forEach(report.addFindings(result.json).putArray("notChecked")::add);
+    if (sample > 0) {
+      result.json.put("refereeSample", sample);
+    }
     return result;
   }
 

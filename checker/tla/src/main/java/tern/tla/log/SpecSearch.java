@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ActionCall;
@@ -21,8 +20,8 @@ import tern.tla.trace.TraceFormatException;
 /// not applied, because they bound a model and not an implementation.
 public final class SpecSearch extends LogSearch<SpecLine, Value, ActionCall> {
   private final SpecEvaluator spec;
+  private final LogAnswers answers;
   private final SpecLines lines;
-  private final List<String> invariants;
 
   /// The invariants that each state of the current line violates.
   private final Map<Value, List<String>> violated = new HashMap<>();
@@ -30,7 +29,7 @@ public final class SpecSearch extends LogSearch<SpecLine, Value, ActionCall> {
   private boolean exhaustive = true;
 
   /// Thrown if more than [#MAX_CANDIDATES] states match a log.
-  public static final class Undecided extends TraceFormatException {
+  static final class Undecided extends TraceFormatException {
     private static final long serialVersionUID = 1;
 
     Undecided(String file, int line) {
@@ -40,17 +39,16 @@ public final class SpecSearch extends LogSearch<SpecLine, Value, ActionCall> {
 
   /// Creates a search that tracks at most `width` states, and drops others unless that is the
   /// maximum.
-  public static SpecSearch of(
-      SpecEvaluator spec, String file, byte[] log, LogOptions options, int width) {
+  static SpecSearch of(LogAnswers answers, String file, byte[] log, LogOptions options, int width) {
     return new SpecSearch(
-        spec, new SpecLines(spec, file, new ByteArrayInputStream(log), options), width);
+        answers, new SpecLines(answers.spec, file, new ByteArrayInputStream(log), options), width);
   }
 
-  private SpecSearch(SpecEvaluator spec, SpecLines lines, int width) {
+  private SpecSearch(LogAnswers answers, SpecLines lines, int width) {
     super(lines.log.header(), width);
-    this.spec = spec;
+    this.spec = answers.spec;
+    this.answers = answers;
     this.lines = lines;
-    this.invariants = spec.invariants();
     candidates =
         spec.service().initialStates().stream()
             .map(it -> checked(new Candidate<>(it, ActionCall.INIT), header.line(), 0))
@@ -66,7 +64,7 @@ public final class SpecSearch extends LogSearch<SpecLine, Value, ActionCall> {
   }
 
   /// Whether the search has dropped no state.
-  public boolean isExhaustive() {
+  boolean isExhaustive() {
     return exhaustive;
   }
 
@@ -93,15 +91,17 @@ public final class SpecSearch extends LogSearch<SpecLine, Value, ActionCall> {
   @Override
   protected List<Candidate<Value, ActionCall>> successors(SpecLine line) {
     var next = new ArrayList<Candidate<Value, ActionCall>>();
-    var steps =
-        spec.service().namedSteps(candidates.stream().map(Candidate::state).toList()).iterator();
+    if (!answers.findsAllSteps()
+        && candidates.stream().noneMatch(it -> it.violations().isEmpty())) {
+      return next; // only TLC can tell whether another behaviour matches
+    }
+    var steps = answers.steps(candidates.stream().map(Candidate::state).toList(), line).iterator();
     violated.clear();
     for (var from : candidates) {
       if (line.call() == null) {
         next.add(from);
       }
       steps.next().stream()
-          .filter(it -> line.namesOneOf(it.calls()))
           .sorted(Comparator.comparing(it -> it.state().equals(from.state())))
           .forEach(it -> next.add(from.after(it.action(), it.state())));
     }
@@ -113,21 +113,15 @@ public final class SpecSearch extends LogSearch<SpecLine, Value, ActionCall> {
       Candidate<Value, ActionCall> candidate, int line, int step) {
     var before = candidate.unchecked();
     var ofStep =
-        before == null && step > 0 ? List.<String>of() : spec.violatedBy(before, candidate.state());
+        before == null && step > 0
+            ? List.<String>of()
+            : answers.violatedBy(before, candidate.state());
     var found =
         Stream.concat(
-            violated.computeIfAbsent(candidate.state(), this::violatedIn).stream(),
+            violated.computeIfAbsent(candidate.state(), answers::violatedIn).stream(),
             ofStep.stream());
     return candidate.violating(
         found.filter(it -> !candidate.violated().contains(it)).toList(), line, step);
-  }
-
-  private List<String> violatedIn(Value state) {
-    var values = invariants.isEmpty() ? List.of() : spec.service().values(invariants, state);
-    return IntStream.range(0, invariants.size())
-        .filter(i -> !values.get(i).equals(Value.of(true)))
-        .mapToObj(invariants::get)
-        .toList();
   }
 
   /// Keeps the violations of one way if both have some, but none in common.
@@ -154,6 +148,8 @@ public final class SpecSearch extends LogSearch<SpecLine, Value, ActionCall> {
 
   @Override
   protected Optional<String> failingPart(String property, Value state) {
-    return invariants.contains(property) ? spec.failingPart(property, state) : Optional.empty();
+    return spec.invariants().contains(property)
+        ? spec.failingPart(property, state)
+        : Optional.empty();
   }
 }
