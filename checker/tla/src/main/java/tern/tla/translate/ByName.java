@@ -80,6 +80,9 @@ public final class ByName<S, E> implements Translation<S, E> {
 
   private final Consumer<Object> observer;
 
+  /// Null unless this translation remembers its results.
+  private final @Nullable KnownValues known;
+
   /// The variants of the translation. They differ in how they choose the [RecordLayout] of a class,
   /// and in whether they are *total*: whether they accept the values that TLA+ does not have.
   private enum Mode {
@@ -121,10 +124,12 @@ public final class ByName<S, E> implements Translation<S, E> {
     this.mode = mode;
     this.layouts = layouts;
     this.observer = observer;
+    this.known = mode == Mode.STRICT_INFERRING ? new KnownValues() : null;
   }
 
   /// Returns a translation in which the spec's values decide the [RecordLayout] of each record
-  /// class. It rejects the values that TLA+ does not have.
+  /// class. It rejects the values that TLA+ does not have. It remembers the values of immutable
+  /// objects, and so is not thread-safe.
   public static ByName<Object, Object> strictInferring() {
     return new ByName<>(Mode.STRICT_INFERRING);
   }
@@ -257,6 +262,12 @@ public final class ByName<S, E> implements Translation<S, E> {
     if (object instanceof String || object instanceof Enum) {
       observer.accept(object);
     }
+    return known == null || object == null || ValueType.isAtom(object)
+        ? translate(object, samples)
+        : known.get(object, () -> translate(object, samples));
+  }
+
+  private Value translate(@Nullable Object object, SpecSamples samples) {
     return switch (object) {
       case Boolean truth -> Value.of(truth.booleanValue());
       case Integer number -> Value.of(number.intValue());
@@ -268,17 +279,29 @@ public final class ByName<S, E> implements Translation<S, E> {
       case String text -> mode.isTotal() ? encodable(text) : Value.of(text);
       case Enum<?> constant -> constant(Value.of(constant.toString()), samples);
       case Address address -> Value.of(address.toString());
-      case World<?> world -> function(world.variables(), samples);
+      case World<?> world -> {
+        noteUnstable(); // the engine may reuse it for another state
+        yield function(world.variables(), samples);
+      }
       case Record record -> record(record, samples);
       case null -> withoutTlaValue(null);
       default -> container(object, samples);
     };
   }
 
+  private void noteUnstable() {
+    if (known != null) {
+      known.noteUnstable();
+    }
+  }
+
   /// Translates an object as its row in the table of containers says.
   private Value container(Object object, SpecSamples samples) {
     var kind = ContainerKind.of(object.getClass());
     var type = ValueType.of(object);
+    if (type.container() != null && !type.container().isImmutable()) {
+      noteUnstable(); // a user's mapping may fill it again for each state
+    }
     boolean isForSpec = !mode.isTotal() || mode == Mode.TOTAL_INFERRING;
     return switch (kind) {
       case OPTION, SET -> set(type.parts(object), samples);
@@ -408,6 +431,9 @@ public final class ByName<S, E> implements Translation<S, E> {
           case OF_DIFFS -> layouts.computeIfAbsent(type, RecordLayout::ofDiffs);
           case STRICT_INFERRING, TOTAL_INFERRING -> RecordLayout.infer(type, samples, layouts);
         };
+    if (!layouts.containsKey(type)) {
+      noteUnstable(); // the layout is provisional
+    }
     ComponentSamples componentSamples =
         (name, index) -> samples.parts(it -> layout.component(it, name, index).stream());
     return layout.value(type, components(record, componentSamples));
