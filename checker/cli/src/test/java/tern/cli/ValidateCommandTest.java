@@ -415,6 +415,14 @@ final class ValidateCommandTest {
         validate(afterExport("[" + "1,".repeat(2_100_000) + "1]")));
   }
 
+  @Test
+  @Tag("exhaustive")
+  void theEvaluatorChecksALongLog() throws IOException {
+    var outcome = tern("validate", HEAD + PIN_AND_UNPIN.repeat(1_001), "--set", "MaxPins=1001");
+    assertSays(0, "2,002 steps, all allowed by kernel and spec", outcome);
+    assertSays(0, "evaluator computed the spec's steps, and TLC agrees on 1,000 states", outcome);
+  }
+
   /// The log is larger than the heap.
   @Test
   @Tag("exhaustive")

@@ -138,9 +138,9 @@ public final class LogResult {
     var search = match.search();
     var verdict = doubt.isPresent() ? Verdict.UNDECIDED : verdict(match);
     var tlc =
-        new LogReport.Tlc(spec.tlc().version(), spec.remarks().texts(Remark.Kind.TLC_WARNING));
-    var result =
-        ofReport(spec, verdict, new LogReport(file, search, match.mismatch(), tlc), match.sample());
+        new LogReport.Tlc(
+            spec.tlc().version(), spec.remarks().texts(Remark.Kind.TLC_WARNING), match.sample());
+    var result = ofReport(spec, verdict, new LogReport(file, search, match.mismatch(), tlc));
     doubt.ifPresent(result::doubting);
     spec.remarks().all().stream()
         .filter(it -> it.kind() != Remark.Kind.TLC_WARNING)
@@ -161,8 +161,7 @@ public final class LogResult {
     return result;
   }
 
-  private static LogResult ofReport(
-      SpecEvaluator spec, Verdict verdict, LogReport report, int sample) {
+  private static LogResult ofReport(SpecEvaluator spec, Verdict verdict, LogReport report) {
     var summary =
         "%s, all allowed by %s (TLC %s)"
             .formatted(
@@ -179,18 +178,10 @@ public final class LogResult {
     var properties =
         spec.shapes().stream().filter(PropertyShape::hasLiveness).map(PropertyShape::name).toList();
     properties.forEach(it -> notes.add("not checked: the liveness of " + it));
-    if (sample > 0) {
-      notes.add(
-          "Tern's evaluator computed the spec's steps, and TLC agrees on "
-              + Text.count(sample, "state"));
-    }
     var result = new LogResult(report.file(), verdict, report.lines(summary, notes));
     result.warningLines.addAll(report.warningLines());
     report.addCounts(result.json.put("agrees", report.mismatch().isEmpty()));
     properties.forEach(report.addFindings(result.json).putArray("notChecked")::add);
-    if (sample > 0) {
-      result.json.put("refereeSample", sample);
-    }
     return result;
   }
 

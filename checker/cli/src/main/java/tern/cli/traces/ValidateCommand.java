@@ -46,12 +46,10 @@ import tern.tla.log.LogOptions;
 import tern.tla.log.LogOptions.Matching;
 import tern.tla.log.LogReport;
 import tern.tla.log.RejectedLine;
-import tern.tla.tlc.SpecService;
 import tern.tla.tlc.TlcException;
 import tern.tla.tlc.TlcJar;
 import tern.tla.trace.LogReader;
 import tern.tla.trace.Trace;
-import tern.tla.wire.Remark;
 
 /// The command `tern validate`, which checks that the Java kernel and the TLA+ spec allow every
 /// step in a log from another implementation of the protocol. A line of the log may omit its
@@ -334,10 +332,9 @@ public final class ValidateCommand extends Subcommand {
       String file, Validator validator, CephBinding chosen, TlcJar jar) {
     var config = chosen.config();
     var root = RootModule.of(Installation.spec(), /* beside= */ null, config.definitions());
-    try (var service = SpecService.open(jar, root.with(config.text()), CORES)) {
-      var warnings = service.remarks().texts(Remark.Kind.TLC_WARNING);
-      var mismatch = SpecValidator.run(service, chosen.model(), validator.explanation());
-      return new LogReport(file, validator, mismatch, new LogReport.Tlc(jar.version(), warnings));
-    }
+    var result =
+        new SpecValidator(chosen.model(), validator.explanation())
+            .run(root.with(config.text()), jar, CORES);
+    return new LogReport(file, validator, result.mismatch(), result.tlc());
   }
 }

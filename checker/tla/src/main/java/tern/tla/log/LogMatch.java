@@ -20,7 +20,7 @@ public record LogMatch(
   private static final List<Integer> WIDTHS = List.of(1, 16, 256, LogSearch.MAX_CANDIDATES);
 
   /// The number of lines up to which TLC works alone, since its sample would have half of them.
-  private static final int SHORT_LINES = 2_000;
+  public static final int SHORT_LINES = 2_000;
 
   /// Thrown if too many states match a log.
   public static final class Ambiguous extends RuntimeException {

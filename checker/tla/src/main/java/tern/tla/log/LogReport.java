@@ -16,7 +16,10 @@ public record LogReport(
   private static final int MAX_SHOWN = 20;
 
   /// The version of a TLC, and its warnings about the spec.
-  public record Tlc(String version, List<String> warnings) {}
+  ///
+  /// @param sample the number of states on which it agrees with Tern's evaluator; 0 if it has
+  ///   computed all states
+  public record Tlc(String version, List<String> warnings, int sample) {}
 
   /// Returns the report as text.
   ///
@@ -54,6 +57,11 @@ public record LogReport(
               .formatted(Text.count(search.fewestSteps(), "step")));
     }
     notes.forEach(it -> lines.add("  " + it));
+    if (tlc != null && tlc.sample > 0) {
+      lines.add(
+          "  Tern's evaluator computed the spec's steps, and TLC agrees on "
+              + Text.count(tlc.sample, "state"));
+    }
     return lines;
   }
 
@@ -91,6 +99,9 @@ public record LogReport(
         .put("fewestSteps", search.fewestSteps());
     if (tlc != null) {
       tlc.warnings.forEach(json.put("tlcVersion", tlc.version).putArray("tlcWarnings")::add);
+      if (tlc.sample > 0) {
+        json.put("refereeSample", tlc.sample);
+      }
     }
   }
 
