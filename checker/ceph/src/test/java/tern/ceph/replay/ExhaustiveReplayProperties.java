@@ -14,6 +14,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
 import tern.ceph.model.file.Manifest.Protocol;
+import tern.checker.conform.SharedReplay;
 import tern.testing.Sharded;
 import tern.testing.TestSeed;
 
@@ -39,7 +40,8 @@ class ExhaustiveReplayProperties {
 
   @Property(generation = EXHAUSTIVE)
   void eachSideReplaysRandomBehavioursOfTheOther(@ForAll("randomModels") ReplayPath start) {
-    start.model().withSpec().replay(60, random.nextLong());
+    SharedReplay.walk(
+        start.model().withSpec(), SharedTlc.TLC.specOf(start.model()), 60, random.nextLong());
     Replay.compare(start.continued(random.nextLong(), 200));
     Replay.compare(start.continued(random.nextLong(), 200));
   }

@@ -11,6 +11,7 @@ import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
 import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
+import tern.tla.load.SpecEvaluator;
 import tern.tla.tlc.SpecService;
 import tern.tla.tlc.TlcJar;
 import tern.tla.tlc.TlcSpec;
@@ -24,7 +25,10 @@ final class SharedTlc {
   static final List<Property> STEP_PROPERTIES =
       Invariants.all().filter(it -> it.kind() == Property.Kind.PROP).toJavaList();
 
-  private @Nullable SpecService service;
+  private static final String OPTIONS = "tern.tlc.options";
+  private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+
+  private @Nullable SpecEvaluator spec;
   private @Nullable ReplayModel loaded;
   private @Nullable Value initial;
 
@@ -43,24 +47,38 @@ final class SharedTlc {
 
   /// Returns TLC with the constants of this model.
   SpecService on(ReplayModel model) {
-    if (service == null) {
-      service = open();
+    return specOf(model).service();
+  }
+
+  /// Returns the spec with the constants of this model, and without properties.
+  SpecEvaluator specOf(ReplayModel model) {
+    if (spec == null) {
+      spec = start();
     }
     if (!model.equals(loaded)) {
       loaded = null;
       initial = null;
       steps.clear();
-      service.setConstants(model.config().constants());
+      spec.service().setConstants(model.config().constants());
       loaded = model;
     }
-    return service;
+    return spec;
   }
 
-  private static SpecService open() {
-    var properties = STEP_PROPERTIES.stream().map(Property::name).toList();
-    var config = ReplayModel.of(List.of()).config().checking(List.of(), properties);
-    var spec = new TlcSpec(SmallModel.SPEC.resolve("Reachability.tla"), config.text());
-    return SpecService.open(TlcJar.bundled(), spec, 1);
+  /// Starts TLC. In the exhaustive tier, it runs long enough for the optimising compiler.
+  private static SpecEvaluator start() {
+    var config = ReplayModel.of(List.of()).config().checking(List.of(), List.of());
+    var module = new TlcSpec(SmallModel.SPEC.resolve("Reachability.tla"), config.text());
+    var started = SpecEvaluator.of(module, TlcJar.bundled());
+    var options = System.getProperty(OPTIONS, "");
+    System.setProperty(
+        OPTIONS, Walks.Tries.EXHAUSTIVE ? options.replace(QUICK_COMPILER, "") : options);
+    try {
+      var _ = started.service();
+    } finally {
+      System.setProperty(OPTIONS, options);
+    }
+    return started;
   }
 
   Value initialState(ReplayModel model) {

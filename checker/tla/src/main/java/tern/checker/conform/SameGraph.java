@@ -225,7 +225,7 @@ public final class SameGraph<S, E> {
     return text + ("\n" + advice).stripTrailing();
   }
 
-  private SpecComparison<S, E> comparison() {
+  SpecComparison<S, E> comparison() {
     return new SpecComparison<>(protocol, module, options, mapping, required, skips);
   }
 

@@ -37,7 +37,7 @@ record SpecReplay<S, E>(SpecComparison<S, E> comparison, TlcJar jar) {
     return run(/* sample= */ 0, graph -> walk(graph, states, seed));
   }
 
-  private Replayed walk(ComparedGraph<S, E> graph, int states, long seed) {
+  Replayed walk(ComparedGraph<S, E> graph, int states, long seed) {
     var starts = graph.starts();
     var origin = "Again: .replay(%s, %sL)".formatted(states, seed);
     var report = new ReplayReport<>(comparison);
