@@ -15,7 +15,6 @@ import tern.checker.value.ByteWriter;
 import tern.support.Cleanup;
 import tern.tla.child.patch.CommunityOperators;
 import tern.tla.child.patch.LoopbackSockets;
-import tern.tla.child.patch.PatchedClasses;
 import tern.tla.child.tree.FaultException;
 import tern.tla.child.tree.TlcErrors;
 import tern.tla.child.values.ModelValues;
@@ -31,14 +30,10 @@ import tern.tla.wire.SpecLocation;
 public final class ChildMain {
   private ChildMain() {}
 
-  /// Runs the jobs. For the bundled TLC, the only argument is the file with its [PatchedClasses].
-  public static void main(String[] args) throws IOException, ReflectiveOperationException {
+  public static void main(String[] args) throws IOException {
     // TLC declares events for the flight recorder, which would load its metadata at every start.
     // As an option of the JVM, this would keep a JVM with a recording from starting.
     System.setProperty("jfr.unsupported.vm", "true");
-    if (args.length > 0) {
-      PatchedClasses.define(Files.readAllBytes(Path.of(args[0])));
-    }
     Locale.setDefault(Locale.ROOT); // for the numbers in TLC's messages
     FrameStream frames =
         new FrameStream(

@@ -6,9 +6,9 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tern.support.Cleanup;
 import tern.support.JavaLauncher;
@@ -20,7 +20,7 @@ import tern.tla.wire.FrameStream;
 /// A child JVM that runs TLC, with its temporary working directory. The child is killed and the
 /// directory deleted on [#close], or when this JVM exits.
 final class ChildProcess implements AutoCloseable {
-  private static final String PATCHED_FILE = "patched.zip";
+  private static final String PATCHED_FILE = "patched.jar";
 
   private final TlcJar jar;
   private final Process process;
@@ -93,15 +93,17 @@ final class ChildProcess implements AutoCloseable {
     command.add("-Djava.io.tmpdir=" + directory);
     command.add(TlcJar.withoutStatistics(directory));
     command.add("-cp");
-    command.add(
-        Stream.concat(jar.childClassPath().stream(), spec.jars().stream())
-            .map(Path::toString)
-            .collect(Collectors.joining(File.pathSeparator)));
-    command.add(ChildMain.class.getName());
+    List<String> classPath = new ArrayList<>();
     if (jar.isBundledVersion()) {
-      Files.write(directory.resolve(PATCHED_FILE), jar.patchedClasses());
-      command.add(PATCHED_FILE);
+      // With a fixed name and time, the jar can be part of an archive of classes.
+      Path patched = Files.write(directory.resolve(PATCHED_FILE), jar.patchedClasses());
+      Files.setLastModifiedTime(patched, FileTime.fromMillis(0));
+      classPath.add(PATCHED_FILE);
     }
+    Stream.concat(jar.childClassPath().stream(), spec.jars().stream())
+        .forEach(it -> classPath.add(it.toString()));
+    command.add(String.join(File.pathSeparator, classPath));
+    command.add(ChildMain.class.getName());
     return command;
   }
 

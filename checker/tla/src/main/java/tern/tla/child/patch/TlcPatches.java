@@ -7,12 +7,16 @@ import static tern.tla.child.patch.Patch.operator;
 import static tern.tla.child.patch.Patch.result;
 import static tern.tla.child.patch.Patch.test;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
 
 /// Restores the meaning of TLA+ where the bundled TLC computes a wrong result, by inserting calls
 /// of repairs into its classes. A number in a repair's comment is that of an issue of
@@ -29,7 +33,6 @@ public final class TlcPatches {
       "eval(Ltla2sany/semantic/SemanticNode;Ltlc2/util/Context;Ltlc2/tool/TLCState;Ltlc2/tool/coverage/";
   private static final String LAZY_FUNCTION = VALUE + "FcnLambdaValue";
 
-  /// A class stands before those whose verification loads it.
   private static final List<Patch> PATCHES =
       List.of(
           result("tla2sany/semantic/OpDefNode.getWeight", "EvaluationRepairs.weight", 0),
@@ -93,20 +96,24 @@ public final class TlcPatches {
 
   private TlcPatches() {}
 
-  /// Returns the changed classes of the bundled TLC's jar, for [PatchedClasses#define].
+  /// Returns a jar with the changed classes of the bundled TLC's jar. It must precede that jar on
+  /// the class path.
   public static byte[] apply(Path jar) throws IOException {
-    var byOwner = new LinkedHashMap<String, List<Patch>>();
+    var byOwner = new TreeMap<String, List<Patch>>();
     for (var patch : PATCHES) {
-      byOwner.computeIfAbsent(patch.owner(), _ -> new ArrayList<>()).add(patch);
+      byOwner.computeIfAbsent(patch.owner() + ".class", _ -> new ArrayList<>()).add(patch);
     }
-    var classes = new LinkedHashMap<String, byte[]>();
-    try (var zip = new ZipFile(jar.toFile())) {
+    var bytes = new ByteArrayOutputStream();
+    try (var original = new ZipFile(jar.toFile());
+        var changed = new ZipOutputStream(bytes)) {
+      changed.setLevel(Deflater.NO_COMPRESSION);
       for (var entry : byOwner.entrySet()) {
-        try (var in = zip.getInputStream(zip.getEntry(entry.getKey() + ".class"))) {
-          classes.put(entry.getKey(), ClassPatcher.patch(in.readAllBytes(), entry.getValue()));
+        try (var in = original.getInputStream(original.getEntry(entry.getKey()))) {
+          changed.putNextEntry(new ZipEntry(entry.getKey()));
+          changed.write(ClassPatcher.patch(in.readAllBytes(), entry.getValue()));
         }
       }
     }
-    return PatchedClasses.pack(classes);
+    return bytes.toByteArray();
   }
 }
