@@ -20,8 +20,8 @@ import tern.tla.referee.StateFacts;
 /// calls. So the evaluator may find too few matching steps: its answers can show that a log is
 /// allowed, but not that it is wrong.
 final class LogAnswers {
-  /// The most states in a row for which the evaluator has no answer before it is no longer asked.
-  /// Such a state may cost TLC's work twice.
+  /// The first and largest `credit`. At 0, the evaluator is no longer asked, since a state without
+  /// its answer may cost TLC's work twice.
   private static final int MAX_CREDIT = 100;
 
   final SpecEvaluator spec;
