@@ -1,15 +1,20 @@
 package tern.spec;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.tlc.Choice;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Value;
 import tern.engine.text.Warning;
+import tern.support.UserError;
 import tern.tla.load.SpecEvaluator;
+import tern.tla.referee.Disagreement;
+import tern.tla.referee.SampledAnswers;
 import tern.tla.tlc.NamedStep;
 import tern.tla.tlc.SpecOutline;
 import tern.tla.wire.ActionSignature;
@@ -91,9 +96,16 @@ sealed interface GraphSource {
     }
   }
 
-  /// A TLA+ module, which TLC evaluates.
+  /// A TLA+ module.
   final class InTla implements GraphSource {
+    /// The order of a state's steps, which must not depend on who has computed them.
+    private static final Comparator<NamedStep> ORDER =
+        Comparator.<NamedStep, Value>comparing(it -> Value.tuple(it.action().parameters()))
+            .thenComparing(it -> Value.tuple(it.choices().stream().map(Choice::value).toList()))
+            .thenComparing(NamedStep::state);
+
     private final SpecEvaluator tlc;
+    private final SampledAnswers answers;
 
     // Each answer is null until it is first needed. It is kept, since TLC may stop between tests.
     private @Nullable Set<String> helpers;
@@ -104,6 +116,18 @@ sealed interface GraphSource {
 
     InTla(SpecEvaluator tlc) {
       this.tlc = tlc;
+      this.answers = new SampledAnswers(tlc);
+    }
+
+    /// Returns an answer of the evaluator or of TLC.
+    ///
+    /// @throws UserError if the two differ
+    <T> T ask(Function<SampledAnswers, T> question) {
+      try {
+        return question.apply(answers);
+      } catch (Disagreement e) {
+        throw e.asError();
+      }
     }
 
     SpecEvaluator tlc() {
@@ -122,7 +146,7 @@ sealed interface GraphSource {
 
     @Override
     public List<NamedStep> steps(Value state, StepDetail detail) {
-      return tlc.service().namedSteps(List.of(state), detail).getFirst();
+      return ask(it -> it.steps(state, detail)).stream().sorted(ORDER).toList();
     }
 
     @Override

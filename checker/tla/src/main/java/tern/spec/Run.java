@@ -420,6 +420,8 @@ final class Run {
     for (; path.edge != null && path.before != null; path = path.before) {
       edges.addFirst(path.edge);
     }
+    var ends = Stream.concat(paths.stream(), Stream.of(path)).map(SpecPath::end);
+    graph.confirm(Stream.concat(ends, edges.stream().map(it -> it.to)).toList());
     var doubts =
         edges.stream()
             .map(driverClass::command)

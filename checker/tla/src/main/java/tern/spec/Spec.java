@@ -57,8 +57,9 @@ import tern.tla.tlc.TlcSpec;
 /// that the spec allows for a call. A driver that does not fit the spec causes a [UserError], and
 /// so does a missing file.
 ///
-/// TLC computes the states on demand, and runs only during a test. Its answers are cached, so tests
-/// should share an instance. This class is thread-safe.
+/// The states are computed on demand: the first 200 by TLC, and then by Tern's evaluator, while TLC
+/// recomputes a sample and each failing trace. TLC runs only during a test. The answers are cached,
+/// so tests should share an instance. This class is thread-safe.
 public final class Spec {
   /// The length of the random behaviours of [#test].
   private static final int WALK_LENGTH = 200;

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Fn;
@@ -100,15 +99,11 @@ final class RecordCodec implements Codec {
 
   @Override
   public Value encode(@Nullable Object object) {
-    return encode(requireNonNull(object), Field::encodeIfPresent);
-  }
-
-  /// Encodes a record with another encoder for its fields, which returns null to omit a field.
-  Value encode(Object object, BiFunction<Field, Object, @Nullable Value> encoder) {
     var names = new ArrayList<Value>(sortedFields.size());
     var values = new ArrayList<Value>(sortedFields.size());
     sortedFields.forEach((name, field) -> {
-      var value = field.isPresent() ? encoder.apply(field.get(), object) : tagValue;
+      var value =
+          field.isPresent() ? field.get().encodeIfPresent(requireNonNull(object)) : tagValue;
       if (value != null) {
         names.add(name);
         values.add(value);

@@ -13,7 +13,6 @@ import tern.engine.store.ObjectSizes;
 import tern.engine.store.PagedArray;
 import tern.engine.system.IdleSteps;
 import tern.engine.system.MutationFingerprint;
-import tern.engine.system.ProjectedTest;
 import tern.engine.system.PropertyGuard;
 import tern.engine.system.Question;
 import tern.engine.system.Question.Kind;
@@ -63,7 +62,6 @@ public final class PropertyEvaluator<S, N> {
   private final List<ViewQuestion> whenQuiet = new ArrayList<>();
   private final List<ViewQuestion> ofSteps = new ArrayList<>();
   private final List<StatePairTest<S>> ofStatePairs = new ArrayList<>();
-  private final List<ProjectedQuestion<S>> projected = new ArrayList<>();
   private final BitSet goalsOfNode = new BitSet(); // the reachability goals of the scope OfNode
   private final BitSet atRest = new BitSet();
   private final BitSet ofNodeAtRest = new BitSet();
@@ -89,11 +87,6 @@ public final class PropertyEvaluator<S, N> {
   ///   results
   private record ViewQuestion(int question, int projection) {}
 
-  /// A [Question] with a [ProjectedTest].
-  ///
-  /// @param question the question's index
-  private record ProjectedQuestion<S>(int question, ProjectedResults<S> results) {}
-
   public PropertyEvaluator(List<Question<S, N>> questions, TransitionCache<S, N, ?, ?> cache) {
     PropertyGuard.requireDistinct(questions.stream().map(Question::name).toList());
     this.questions = List.copyOf(questions);
@@ -112,8 +105,7 @@ public final class PropertyEvaluator<S, N> {
     for (int index = 0; index < questions.size(); index++) {
       addToGroup(questions.get(index), index);
     }
-    int globalQuestions =
-        ofState.cardinality() + atEnd.cardinality() + ofStatePairs.size() + projected.size();
+    int globalQuestions = ofState.cardinality() + atEnd.cardinality() + ofStatePairs.size();
     this.readsNodes = globalQuestions < questions.size();
   }
 
@@ -130,8 +122,6 @@ public final class PropertyEvaluator<S, N> {
           ofSteps.add(addViewQuestion(index, start, allows));
       case Question.AtRest<S, N> _ -> atRest.set(index);
       case Question.OfNodeAtRest<S, N> _ -> ofNodeAtRest.set(index);
-      case Question.OfState<S, N>(ProjectedTest<S> test) ->
-          projected.add(new ProjectedQuestion<>(index, new ProjectedResults<>(test, cache)));
       case Question.OfState<S, N> _ -> ofState.set(index);
       case Question.OfStatePair<S, N>(var test) ->
           ofStatePairs.add(new StatePairTest<>(index, question.name(), test, cache));
@@ -252,9 +242,6 @@ public final class PropertyEvaluator<S, N> {
         throw e;
       }
       falses.andNot(ofNodeAtRest);
-    }
-    for (int i = 0; i < projected.size(); i++) {
-      falses.set(projected.get(i).question, !projected.get(i).results.test(at.cells()));
     }
     if (!ofState.isEmpty()) {
       checkGlobal(ofState, at, falses);
@@ -478,7 +465,6 @@ public final class PropertyEvaluator<S, N> {
     }
     cachedTests.forEach(each -> bytes.add(each.bytes()));
     ofStatePairs.forEach(each -> bytes.add(each.bytes()));
-    projected.forEach(each -> bytes.add(each.results.bytes()));
     stepViews.forEach(each -> bytes.add(each.bytes()));
     projections.forEach(each -> bytes.add(each.bytes()));
     bytes.add(falseSets.bytes() + falseSetOfNodes.bytes());

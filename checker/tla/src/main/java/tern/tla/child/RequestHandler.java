@@ -10,7 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.ByteReader;
@@ -22,7 +21,6 @@ import tern.tla.child.actions.NamedAction;
 import tern.tla.child.actions.Piece;
 import tern.tla.child.actions.PieceSplitter;
 import tern.tla.child.actions.TemporalProperties;
-import tern.tla.child.explain.ConditionProbe;
 import tern.tla.child.explain.FailingPart;
 import tern.tla.child.export.SpecExport;
 import tern.tla.child.tree.Evaluation;
@@ -30,11 +28,9 @@ import tern.tla.child.tree.FaultException;
 import tern.tla.child.tree.Formulas;
 import tern.tla.child.tree.TlcErrors;
 import tern.tla.child.values.ModelValues;
-import tern.tla.child.values.OmittedValues;
 import tern.tla.child.values.TlcDecoder;
 import tern.tla.child.values.TlcEncoder;
 import tern.tla.formula.SpecWriter;
-import tern.tla.wire.Condition;
 import tern.tla.wire.ExportRequest;
 import tern.tla.wire.Fault;
 import tern.tla.wire.Fault.Kind;
@@ -60,7 +56,6 @@ final class RequestHandler {
   private final RandomOperators randomOperators;
   private LoadedSpec spec;
   private final Map<StepDetail, InnerActions> innerActions = new HashMap<>();
-  private final Map<String, List<String>> unsafeOverrides = new HashMap<>();
   private final Map<List<String>, TemporalProperties> properties = new HashMap<>();
   private @Nullable ConstantValues constants;
 
@@ -81,7 +76,6 @@ final class RequestHandler {
       case RequestKind.SHAPES -> properties(request).writeShapes(out);
       case RequestKind.PREMISES -> writePremises(request, out);
       case RequestKind.EVALUATE -> evaluate(request, out);
-      case RequestKind.EVALUATE_PARTIAL -> evaluatePartial(request, out);
       case RequestKind.FAILING_PART -> writeFailingPart(request, out);
       case RequestKind.SET_CONSTANTS -> setConstants(request, out);
       case RequestKind.ROLES -> spec.writeRoles(out);
@@ -298,30 +292,6 @@ final class RequestHandler {
     for (int i = 0; i < states.size(); i++) {
       writeValues(names, i, states.get(i));
     }
-  }
-
-  private void evaluatePartial(ByteReader request, ByteWriter out) {
-    String name = request.readString();
-    Set<String> probed = Set.copyOf(request.readList(request::readString));
-    List<String> overrides =
-        unsafeOverrides.computeIfAbsent(
-            name, it -> OmittedValues.unsafeOverrides(tool, spec.operator(it)));
-    var omitted = new OmittedValues(/* needsAll= */ !overrides.isEmpty());
-    TLCState state = state(new TlcDecoder(request, omitted::receive));
-    var conditions = new HashMap<Condition, Boolean>();
-    Function<ITool, IValue> evaluation =
-        it -> {
-          IValue value = value(it, name, state);
-          if (!probed.isEmpty() && value instanceof BoolValue truth && truth.getVal()) {
-            conditions.putAll(ConditionProbe.run(it, spec.operator(name), probed, state));
-          }
-          return value;
-        };
-    encoder.begin(out);
-    encoder.write(omitted.evaluate(() -> Evaluation.guarded(tool, 0, name, evaluation)));
-    Condition.write(conditions, out);
-    out.writeCount(overrides.size());
-    overrides.forEach(out::writeString);
   }
 
   private void writeFailingPart(ByteReader request, ByteWriter out) {

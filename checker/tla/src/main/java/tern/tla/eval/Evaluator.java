@@ -3,6 +3,7 @@ package tern.tla.eval;
 import tern.tla.eval.code.Chooser;
 import tern.tla.eval.code.Env;
 import tern.tla.eval.code.Frame;
+import tern.tla.eval.code.Routes;
 import tern.tla.eval.code.Step;
 import tern.tla.eval.code.Successors;
 import tern.tla.eval.value.Undefined;
@@ -21,23 +22,45 @@ public final class Evaluator {
   }
 
   public Successors initialStates() {
-    return search(new Step[] {spec.init}, 0, 1, frame.beginSearch(new int[spec.width()], null));
+    return search(new Step[] {spec.init}, 0, 1, begin(new int[spec.width()]));
   }
 
   /// Returns the steps from a state, in the order of the next-state relation.
   public Successors successors(int[] state) {
-    return search(spec.actions, 0, spec.actions.length, frame.beginSearch(state, null));
+    return search(spec.actions, 0, spec.actions.length, begin(state));
   }
 
   /// Returns the steps of [one part][TranslatedSpec#actionCount] of the relation.
   public Successors successors(int[] state, int action) {
-    return search(spec.actions, action, action + 1, frame.beginSearch(state, null));
+    return search(spec.actions, action, action + 1, begin(state));
   }
 
   /// Offers the steps of one part to a chooser, until it accepts one. Meanwhile the chooser must
   /// not use this evaluator.
   public void choose(int[] state, int action, Chooser chooser) {
-    var _ = search(spec.actions, action, action + 1, frame.beginSearch(state, chooser));
+    var _ =
+        search(
+            spec.actions,
+            action,
+            action + 1,
+            frame.beginSearch(state, chooser, /* itsRoutes= */ null));
+  }
+
+  /// Returns the steps from a state, once for each route to them, and records these routes.
+  public Successors successors(int[] state, Routes routes) {
+    Env env = frame.beginSearch(state, /* itsChooser= */ null, routes);
+    try {
+      for (int i = 0; i < spec.actions.length; i++) {
+        var _ = routes.takeAlternative(i, spec.actions[i], env);
+      }
+    } catch (ArithmeticException | StackOverflowError failure) {
+      throw undefined(failure);
+    }
+    return frame.found();
+  }
+
+  private Env begin(int[] state) {
+    return frame.beginSearch(state, /* itsChooser= */ null, /* itsRoutes= */ null);
   }
 
   private Successors search(Step[] actions, int from, int to, Env env) {
@@ -53,6 +76,16 @@ public final class Evaluator {
 
   public boolean holds(Code predicate, int[] state) {
     return test(predicate, frame.enter(state));
+  }
+
+  /// Tests a predicate, but gives up after about so many iterations and calls.
+  public boolean holdsWithin(long work, Code predicate, int[] state) {
+    frame.limitWork(work);
+    try {
+      return holds(predicate, state);
+    } finally {
+      frame.limitWork(Long.MAX_VALUE);
+    }
   }
 
   public boolean holds(Code action, int[] from, int[] to) {

@@ -11,6 +11,8 @@ public enum Primitive implements Symbol {
   EQUIVALENT(2),
   EQUAL(2),
   UNEQUAL(2),
+  /// Tern's own operator: the value of its operand, or `FALSE` if that has none.
+  ATTEMPT(1),
 
   PRIME(1),
   UNCHANGED(1),

@@ -14,6 +14,7 @@ import tern.tla.formula.Formula.Binder;
 import tern.tla.formula.Formula.Bound;
 import tern.tla.formula.Formula.Substitution;
 import tern.tla.formula.Symbol.Definition;
+import tern.tla.wire.Condition;
 
 /// Decodes the [ResolvedSpec] that a [SpecWriter] has written.
 public final class SpecReader {
@@ -36,6 +37,7 @@ public final class SpecReader {
             /* init= */ formula(),
             /* next= */ formula(),
             /* formulas= */ map(this::formula),
+            /* probes= */ map(() -> in.readList(this::probe)),
             /* actionConstraint= */ formula(),
             map(() -> new ResolvedSpec.Safety(formula(), formula(), in.readBoolean())),
             /* assumptions= */ formulas(),
@@ -45,6 +47,10 @@ public final class SpecReader {
       unread.remove().define(formula());
     }
     return spec;
+  }
+
+  private ResolvedSpec.Probe probe() {
+    return new ResolvedSpec.Probe(Condition.read(in), formula(), formula());
   }
 
   private List<Formula> formulas() {

@@ -29,6 +29,7 @@ public final class SpecWriter {
     formula(spec.init());
     formula(spec.next());
     map(spec.formulas(), this::formula);
+    map(spec.probes(), it -> list(it, this::probe));
     formula(spec.actionConstraint());
     map(spec.properties(), this::safety);
     list(spec.assumptions(), this::formula);
@@ -37,6 +38,12 @@ public final class SpecWriter {
     while (!unwritten.isEmpty()) {
       formula(unwritten.remove().body());
     }
+  }
+
+  private void probe(ResolvedSpec.Probe probe) {
+    probe.condition().write(out);
+    formula(probe.arises());
+    formula(probe.isMissed());
   }
 
   private void safety(ResolvedSpec.Safety safety) {

@@ -60,6 +60,14 @@ public sealed interface Symbol permits Primitive, Symbol.Variable, Symbol.Local,
       body = formula;
     }
 
+    /// Returns a definition with this name and these parameters.
+    public Definition withBody(Formula other) {
+      var copy =
+          new Definition(name, parameters, /* isRecursive= */ false, /* isConstant= */ false);
+      copy.define(other);
+      return copy;
+    }
+
     public String name() {
       return name;
     }

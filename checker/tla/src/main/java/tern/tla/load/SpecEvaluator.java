@@ -175,7 +175,13 @@ public final class SpecEvaluator implements AutoCloseable {
     }
     isResolved = true;
     var names = Stream.of(invariants(), constraints(), furtherNames).flatMap(List::stream).toList();
-    var request = new ExportRequest(names, properties(), nameOf("SYMMETRY"), nameOf("VIEW"));
+    var request =
+        new ExportRequest(
+            names,
+            /* probedModules= */ List.of(),
+            properties(),
+            nameOf("SYMMETRY"),
+            nameOf("VIEW"));
     return Optional.of(service().resolved(request));
   }
 

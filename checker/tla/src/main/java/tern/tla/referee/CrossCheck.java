@@ -152,7 +152,7 @@ public record CrossCheck(SpecEvaluator tlc, EvaluatorAlone own) {
         .toList();
   }
 
-  private static void requireSameProperties(
+  static void requireSameProperties(
       @Nullable Value from, Value to, Map<String, Boolean> truths, List<String> violated) {
     truths.forEach((name, holds) -> {
       if (holds == violated.contains(name)) {

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
 import tern.engine.text.Doubt;
 import tern.engine.text.Warning;
+import tern.support.UserError;
 
 /// Thrown if the evaluator and TLC have different answers.
 public final class Disagreement extends RuntimeException {
@@ -14,6 +15,11 @@ public final class Disagreement extends RuntimeException {
     super(
         "Tern's evaluator and TLC differ on %s%s: the evaluator gives %s, and TLC gives %s"
             .formatted(subject, state == null ? "" : " in the state " + state, ofEvaluator, ofTlc));
+  }
+
+  /// Returns the error of a command or a test that cannot go on.
+  public UserError asError() {
+    return new UserError(doubt().text(), this);
   }
 
   /// Returns the doubt `evaluators-differ`.

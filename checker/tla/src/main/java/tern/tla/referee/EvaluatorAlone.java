@@ -1,13 +1,16 @@
 package tern.tla.referee;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
@@ -15,6 +18,8 @@ import tern.tla.eval.Code;
 import tern.tla.eval.Evaluator;
 import tern.tla.eval.Numbering;
 import tern.tla.eval.TranslatedSpec;
+import tern.tla.eval.code.Routes;
+import tern.tla.eval.code.Successors;
 import tern.tla.eval.value.Undefined;
 import tern.tla.formula.Formula;
 import tern.tla.formula.ResolvedSpec;
@@ -23,6 +28,8 @@ import tern.tla.load.SpecEvaluator;
 /// The answers of the evaluator alone, as plain values. Those that it leaves to TLC are missing.
 /// Not thread-safe.
 public final class EvaluatorAlone {
+  private static final int MAX_VALUES = 1 << 21;
+
   private final SpecEvaluator spec;
   private final ResolvedSpec resolved;
   private final TranslatedSpec translated;
@@ -57,9 +64,18 @@ public final class EvaluatorAlone {
     this.properties = properties;
   }
 
-  /// Returns the number of values that the evaluator keeps.
-  int size() {
-    return numbering.pool().size();
+  /// Translates a spec, with its invariants and some further operators.
+  static EvaluatorAlone of(SpecEvaluator spec, ResolvedSpec resolved, Collection<String> names) {
+    var translated = TranslatedSpec.of(resolved);
+    var formulas = new LinkedHashMap<String, Code>();
+    Stream.concat(names.stream(), spec.invariants().stream())
+        .forEach(it -> formulas.put(it, translated.formula(it)));
+    return new EvaluatorAlone(spec, resolved, translated, formulas, spec.safetyProperties());
+  }
+
+  /// Whether the evaluator keeps so many values that a new one should replace it.
+  boolean isFull() {
+    return numbering.pool().size() > MAX_VALUES;
   }
 
   private int[] numbers(Value state) {
@@ -104,11 +120,30 @@ public final class EvaluatorAlone {
 
   /// Returns all steps from a state. A step occurs twice if two branches of an action allow it.
   public Optional<List<Transition>> steps(Value state) {
+    return steps(state, evaluator::successors);
+  }
+
+  /// Returns each step from a state, with all [routes][Routes] to it. In a route, an element that
+  /// `\E` has bound is a [Value], and any other entry an `Integer`.
+  Optional<Map<Transition, List<List<Object>>>> routes(Value state) {
+    var routes = new Routes();
+    return steps(state, from -> evaluator.successors(from, routes))
+        .map(steps -> {
+          var all = new LinkedHashMap<Transition, List<List<Object>>>();
+          for (int i = 0; i < steps.size(); i++) {
+            var route = routes.of(i).stream().<Object>map(it -> it < 0 ? it : numbering.value(it));
+            all.computeIfAbsent(steps.get(i), _ -> new ArrayList<>(1)).add(route.toList());
+          }
+          return all;
+        });
+  }
+
+  private Optional<List<Transition>> steps(Value state, Function<int[], Successors> search) {
     int[] from = numbers(state);
     recent.clear();
     recent.put(state, from);
     return ifDefined(() -> {
-      var successors = evaluator.successors(from);
+      var successors = search.apply(from);
       var steps = new ArrayList<Transition>(successors.count());
       for (int i = 0; i < successors.count(); i++) {
         int[] to = new int[from.length];

@@ -1,18 +1,14 @@
 package tern.tla.referee;
 
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Bool;
 import tern.checker.value.Value;
-import tern.tla.eval.Code;
-import tern.tla.eval.TranslatedSpec;
 import tern.tla.eval.value.Undefined;
 import tern.tla.formula.ResolvedSpec;
 import tern.tla.load.SpecEvaluator;
@@ -27,9 +23,6 @@ public final class RefereedSpec {
 
   /// The size of a sample where [#SAMPLE] states would take most of the time.
   public static final int SMALL_SAMPLE = 100;
-
-  /// The number of values at which the evaluator is replaced, so that it needs bounded memory.
-  private static final int MAX_VALUES = 1 << 21;
 
   private final SpecEvaluator spec;
   private final ResolvedSpec resolved;
@@ -69,7 +62,7 @@ public final class RefereedSpec {
     this.properties = spec.safetyProperties();
     this.checksDeadlock = spec.config().checksDeadlock();
     this.sample = new StateSample(sampleSize);
-    this.own = translate();
+    this.own = EvaluatorAlone.of(spec, resolved, predicates);
   }
 
   /// Translates a spec. Empty if TLC must evaluate all of it.
@@ -83,14 +76,6 @@ public final class RefereedSpec {
     } catch (Undefined _) {
       return Optional.empty();
     }
-  }
-
-  private EvaluatorAlone translate() {
-    var translated = TranslatedSpec.of(resolved);
-    var formulas = new LinkedHashMap<String, Code>();
-    Stream.concat(predicates.stream(), invariants.stream())
-        .forEach(it -> formulas.put(it, translated.formula(it)));
-    return new EvaluatorAlone(spec, resolved, translated, formulas, properties);
   }
 
   /// Whether the evaluator finds that an initial state satisfies each `PROPERTY`.
@@ -112,8 +97,8 @@ public final class RefereedSpec {
     if (Thread.currentThread().isInterrupted()) { // the evaluator polls only in loops
       throw new CancellationException("the evaluation of the spec was interrupted");
     }
-    if (own.size() > MAX_VALUES) {
-      own = translate();
+    if (own.isFull()) {
+      own = EvaluatorAlone.of(spec, resolved, predicates);
     }
     var values = own.values(state);
     var found = own.steps(state);

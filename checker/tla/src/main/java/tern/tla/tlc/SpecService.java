@@ -28,7 +28,6 @@ import tern.engine.usercode.OptionalWork;
 import tern.tla.formula.ResolvedSpec;
 import tern.tla.formula.SpecReader;
 import tern.tla.wire.ActionSignature;
-import tern.tla.wire.Condition;
 import tern.tla.wire.ExportRequest;
 import tern.tla.wire.Fault;
 import tern.tla.wire.NameUse;
@@ -303,31 +302,6 @@ public final class SpecService implements AutoCloseable {
       close();
     }
     return answer;
-  }
-
-  /// The value of an operator, and whether each condition that its evaluation has met has arisen.
-  ///
-  /// @param overrides the Java overrides because of which the operator needs the whole state
-  @Internal
-  public record Probed(Value value, Map<Condition, Boolean> conditions, List<String> overrides) {}
-
-  /// Returns the value of a parameterless operator in a state of which some parts are replaced by
-  /// placeholders. If the operator needs such a part, returns its [tern.tla.wire.Placeholder].
-  ///
-  /// @param modules the modules whose conditions are wanted, if the value is `TRUE`
-  @Internal
-  public Answer<Probed> valueInPartial(String name, Value state, Set<String> modules) {
-    ByteWriter request = new ByteWriter();
-    request.writeString(name);
-    request.writeCount(modules.size());
-    modules.forEach(request::writeString);
-    new ValueEncoder(request).write(state);
-    var reply = connection.ask(RequestKind.EVALUATE_PARTIAL, List.of(state), request);
-    return new Answer<>(
-        reply,
-        it ->
-            new Probed(
-                new ValueDecoder(it).read(), Condition.read(it), it.readList(it::readString)));
   }
 
   private static List<Value> readValues(List<String> names, ValueDecoder reply) {

@@ -1,8 +1,6 @@
 package tern.tla.wire;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import tern.checker.value.ByteReader;
 import tern.checker.value.ByteWriter;
 
@@ -22,36 +20,23 @@ public record Condition(Kind kind, Fault.Spot spot, String text, List<String> ca
     /// The set has an element.
     ELEMENT,
     /// The string, which is compared, also occurs in the spec or the model.
-    KNOWN_STRING,
-    /// Evaluation goes on. It is no mistake if it never does, as after the `A` of `A \/ B`.
-    UNREMARKABLE
+    KNOWN_STRING
   }
 
   public Condition {
     calls = List.copyOf(calls);
   }
 
-  /// Writes some conditions, and whether each has arisen.
-  public static void write(Map<Condition, Boolean> conditions, ByteWriter out) {
-    out.writeCount(conditions.size());
-    conditions.forEach((it, arose) -> {
-      out.writeString(it.kind.name());
-      it.spot.write(out);
-      out.writeString(it.text);
-      out.writeCount(it.calls.size());
-      it.calls.forEach(out::writeString);
-      out.writeBoolean(arose);
-    });
+  public void write(ByteWriter out) {
+    out.writeString(kind.name());
+    spot.write(out);
+    out.writeString(text);
+    out.writeCount(calls.size());
+    calls.forEach(out::writeString);
   }
 
-  public static Map<Condition, Boolean> read(ByteReader in) {
-    var conditions = new HashMap<Condition, Boolean>();
-    for (int left = in.readCount(); left > 0; left--) {
-      var kind = Kind.valueOf(in.readString());
-      var it =
-          new Condition(kind, Fault.Spot.read(in), in.readString(), in.readList(in::readString));
-      conditions.put(it, in.readBoolean());
-    }
-    return conditions;
+  public static Condition read(ByteReader in) {
+    var kind = Kind.valueOf(in.readString());
+    return new Condition(kind, Fault.Spot.read(in), in.readString(), in.readList(in::readString));
   }
 }

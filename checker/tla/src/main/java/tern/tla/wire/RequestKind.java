@@ -44,10 +44,6 @@ public final class RequestKind {
   /// Requests the roles of the operators in the next-state relation. Contains the request's number.
   public static final int ROLES = 12;
 
-  /// Requests the value of an operator in a state that may have [Placeholder]s. Contains the
-  /// request's number, the name, the modules whose [Condition]s are wanted, and the state.
-  public static final int EVALUATE_PARTIAL = 13;
-
   /// Requests a line about the part of an invariant that is false in a state. Contains the
   /// request's number, the name, and a list of one state.
   public static final int FAILING_PART = 16;

@@ -94,7 +94,9 @@ final class EvaluatedNamesTest {
     Files.writeString(directory.resolve("Dial.tla"), DIAL);
     var leftToTlc = new TreeSet<Integer>();
     try (var tlc = SpecService.open(Specs.TLC, Specs.own(directory, definitions, config), 1)) {
-      var spec = TranslatedSpec.of(tlc.resolved(new ExportRequest(List.of(), List.of(), "", "")));
+      var spec =
+          TranslatedSpec.of(
+              tlc.resolved(new ExportRequest(List.of(), List.of(), List.of(), "", "")));
       for (int x = 1; x <= last; x++) {
         var state = Value.record(Map.of("x", Value.of(x)));
         var expected =

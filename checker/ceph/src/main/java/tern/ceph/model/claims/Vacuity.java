@@ -23,8 +23,7 @@ public record Vacuity(String invariant, Condition condition) {
           case KNOWN_STRING ->
               "it compares the string " + text + ", which neither the spec nor the model has";
           case FALSE -> text + (decided ? " was never false" : " was not seen to be false");
-          case TRUE, UNREMARKABLE ->
-              "the condition " + text + (decided ? " never arose" : " was not seen");
+          case TRUE -> "the condition " + text + (decided ? " never arose" : " was not seen");
         };
     var calls = Excerpt.of(String.join(" and ", condition.calls()), MAX_TEXT_LENGTH);
     var claim =

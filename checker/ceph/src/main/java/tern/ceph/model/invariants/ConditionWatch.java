@@ -1,20 +1,14 @@
 package tern.ceph.model.invariants;
 
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import tern.checker.value.Bool;
-import tern.checker.value.Value;
-import tern.tla.tlc.SpecService;
+import java.util.concurrent.CopyOnWriteArrayList;
+import tern.kernel.cluster.Cluster;
+import tern.tla.eval.value.Undefined;
+import tern.tla.formula.ResolvedSpec.Probe;
 import tern.tla.wire.Condition;
 
-/// Notes which [Condition]s of one invariant have arisen, as TLC evaluates it. Thread-safe.
-///
-/// TLC's answer for a masked state, with the conditions, applies to every state that looks the
-/// same. Once every condition has arisen, TLC is no longer asked for them.
+/// Notes which [Condition]s of one invariant have arisen. Thread-safe.
 final class ConditionWatch {
   private static final Comparator<Condition> BY_PLACE =
       Comparator.<Condition, String>comparing(it -> it.spot().module())
@@ -22,55 +16,53 @@ final class ConditionWatch {
           .thenComparingInt(it -> it.spot().column())
           .thenComparing(Condition::toString);
 
-  private final String invariant;
-  private final Set<String> modules;
-  private final Map<Condition, Boolean> arisen = new HashMap<>();
-  private volatile boolean isOpen;
+  private final EvaluatedInvariants evaluator;
 
-  /// Begins to watch the conditions that are written in these modules.
-  ConditionWatch(String invariant, Set<String> modules) {
-    this.invariant = invariant;
-    this.modules = modules;
-    this.isOpen = !modules.isEmpty();
+  /// The conditions that have not arisen, and that the evaluator could always decide.
+  private final List<Awaited> open;
+
+  private static final class Awaited {
+    final Probe probe;
+
+    /// Whether the invariant has tested the condition, which it may not if another guards it.
+    volatile boolean isMissed;
+
+    Awaited(Probe probe) {
+      this.probe = probe;
+    }
+  }
+
+  ConditionWatch(String invariant, EvaluatedInvariants evaluator) {
+    this.evaluator = evaluator;
+    this.open =
+        new CopyOnWriteArrayList<>(evaluator.probes(invariant).stream().map(Awaited::new).toList());
   }
 
   /// Whether another state could show a further condition to arise.
   boolean isOpen() {
-    return isOpen;
+    return !open.isEmpty();
   }
 
-  /// Has TLC evaluate the invariant in a masked state, together with its conditions. Empty if the
-  /// watch is closed, or the evaluation fails.
-  ///
-  /// This is optional work, since a condition may lie behind a guard of the invariant. If TLC hangs
-  /// or exits, it is closed, and so is the watch.
-  Optional<SpecService.Probed> probe(SpecService tlc, Value state) {
-    if (!isOpen) {
-      return Optional.empty();
-    }
-    var answer = tlc.awaitOptional(tlc.valueInPartial(invariant, state, modules));
-    if (answer.isEmpty() && !tlc.isRunning()) {
-      add(Map.of());
-    }
-    answer.filter(it -> it.value().equals(Bool.TRUE)).ifPresent(it -> add(it.conditions()));
-    return answer;
-  }
-
-  private synchronized void add(Map<Condition, Boolean> conditions) {
-    if (isOpen) {
-      if (conditions.isEmpty()) { // the invariant has none, or nothing is known about them
-        arisen.clear();
+  /// Looks for the conditions in a state in which the invariant holds.
+  void watch(Cluster cluster) {
+    for (var condition : open) {
+      try {
+        if (evaluator.probe(condition.probe.arises(), cluster)) {
+          open.remove(condition);
+        } else if (!condition.isMissed && evaluator.probe(condition.probe.isMissed(), cluster)) {
+          condition.isMissed = true;
+        }
+      } catch (Undefined _) {
+        open.remove(condition); // it may have arisen
       }
-      conditions.forEach((it, arose) -> arisen.merge(it, arose, Boolean::logicalOr));
-      isOpen = arisen.containsValue(false);
     }
   }
 
   /// Returns the conditions that have not arisen, apart from those that another of them guards.
-  synchronized List<Condition> missing() {
-    return arisen.entrySet().stream()
-        .filter(it -> !it.getValue() && it.getKey().kind() != Condition.Kind.UNREMARKABLE)
-        .map(Map.Entry::getKey)
+  List<Condition> missing() {
+    return open.stream()
+        .filter(it -> it.isMissed)
+        .map(it -> it.probe.condition())
         .sorted(BY_PLACE)
         .toList();
   }

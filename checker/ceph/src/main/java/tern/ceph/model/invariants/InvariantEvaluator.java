@@ -1,7 +1,10 @@
 package tern.ceph.model.invariants;
 
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -18,14 +21,19 @@ import tern.tla.config.Config;
 import tern.tla.tlc.SpecService;
 import tern.tla.tlc.TlcException;
 import tern.tla.tlc.TlcJar;
+import tern.tla.wire.ExportRequest;
 import tern.tla.wire.PropertyShape;
 
-/// The TLC that evaluates a user's invariants for one command. It starts when it is first needed,
-/// and starts again if the command turns to another model. Thread-safe within one model.
+/// The evaluator and the TLC that decide a user's invariants for one command. TLC starts when it is
+/// first needed, and starts again if the command turns to another model. Thread-safe within one
+/// model.
 public final class InvariantEvaluator implements AutoCloseable {
   private final Consumer<String> notes;
   private final Set<String> printed = new HashSet<>();
+  private final Map<Key, EvaluatedInvariants> evaluated = new LinkedHashMap<>();
   private @Nullable Running running;
+
+  private record Key(SpecProperties properties, Config config) {}
 
   private record Running(SpecProperties properties, Config config, SpecService service) {}
 
@@ -48,6 +56,23 @@ public final class InvariantEvaluator implements AutoCloseable {
       running = new Running(properties, config, start(properties, config));
     }
     return running.service();
+  }
+
+  /// Returns Tern's evaluator for these invariants with these constants.
+  synchronized EvaluatedInvariants evaluated(SpecProperties properties, Config config) {
+    return evaluated.computeIfAbsent(
+        new Key(properties, config),
+        _ -> {
+          var request =
+              new ExportRequest(
+                  properties.invariantNames(),
+                  List.copyOf(properties.ownModules(Installation.spec())),
+                  /* properties= */ List.of(),
+                  /* symmetry= */ "",
+                  /* view= */ "");
+          var spec = service(properties, config).resolved(request);
+          return new EvaluatedInvariants(spec, () -> service(properties, config));
+        });
   }
 
   /// Returns the names of the temporal properties that have a conjunct about safety.
@@ -98,8 +123,21 @@ public final class InvariantEvaluator implements AutoCloseable {
     }
   }
 
-  /// Returns the doubts about the invariants that TLC has evaluated.
-  public synchronized List<Warning> doubts() {
+  /// Has TLC recompute a sample of the evaluator's answers, and returns the doubts so far.
+  public List<Warning> doubts() {
+    var doubts = new ArrayList<Warning>();
+    for (var invariants : allEvaluated()) {
+      invariants.review().ifPresent(it -> doubts.add(it.doubt()));
+    }
+    doubts.addAll(doubtsOfTlc());
+    return doubts;
+  }
+
+  private synchronized List<EvaluatedInvariants> allEvaluated() {
+    return List.copyOf(evaluated.values());
+  }
+
+  private synchronized List<Warning> doubtsOfTlc() {
     return running == null
         ? List.of()
         : running.service().remarks().warnings().stream().filter(Warning::isDoubt).toList();

@@ -2,10 +2,6 @@ package tern.ceph.model.invariants;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import tern.ceph.model.file.SpecProperties.Named;
@@ -18,12 +14,8 @@ import tern.tla.tlc.SpecService;
 import tern.tla.tlc.TlcException;
 import tern.tla.wire.Fault;
 
-/// Asks TLC for the value of one invariant, and words TLC's errors for the user. Warns once if TLC
-/// is asked about too many of the states. Thread-safe.
+/// Asks TLC for the value of one invariant, and words TLC's errors for the user. Thread-safe.
 final class InvariantQuery {
-  /// The ratio below which TLC takes most of a search's time.
-  private static final int MIN_STATES_PER_EVALUATION = 10;
-
   /// The maximum length of a quoted TLC error, which may contain whole values.
   private static final int MAX_ERROR_LENGTH = 250;
 
@@ -32,48 +24,18 @@ final class InvariantQuery {
       " line \\d+, col \\d+ to line .* of module \\w+ ?$";
 
   private final Named named;
-  private final ConditionWatch conditions;
   private final Supplier<SpecService> tlc;
   private final FailingParts failingParts;
   private final Consumer<String> notes;
-  private final int window;
-  private final AtomicBoolean hasWarned = new AtomicBoolean();
-  private final AtomicLong evaluations = new AtomicLong();
-  private final LongAdder statesInWindow = new LongAdder();
 
-  InvariantQuery(
-      Named named,
-      ConditionWatch conditions,
-      Supplier<SpecService> tlc,
-      Consumer<String> notes,
-      int window) {
+  InvariantQuery(Named named, Supplier<SpecService> tlc, Consumer<String> notes) {
     this.named = named;
-    this.conditions = conditions;
     this.tlc = tlc;
     this.failingParts = new FailingParts(tlc);
     this.notes = notes;
-    this.window = window;
   }
 
-  /// Counts a state in which the invariant is tested, whether or not TLC is asked.
-  void countState() {
-    statesInWindow.increment();
-  }
-
-  private void countEvaluation(List<String> overrides) {
-    if (evaluations.incrementAndGet() % window == 0
-        && statesInWindow.sumThenReset() < (long) window * MIN_STATES_PER_EVALUATION
-        && !hasWarned.getAndSet(true)) {
-      var reason =
-          overrides.isEmpty()
-              ? "reads so much of the state that TLC must evaluate it in many states, which is slow; if you can, split it or read fewer fields"
-              : "uses the Java override of %s, so TLC must evaluate it in every state, which is slow; if you can, do without that"
-                  .formatted(String.join(", ", overrides));
-      notes.accept("%s: %s %s".formatted(named.place(), named.name(), reason));
-    }
-  }
-
-  /// Whether the invariant is true in a state that has no hidden part.
+  /// Whether the invariant is true in a state.
   ///
   /// @throws UnevaluableException if it is neither true nor false there
   boolean decide(Value state) {
@@ -85,18 +47,17 @@ final class InvariantQuery {
     return value.equals(Bool.TRUE);
   }
 
-  /// Returns the invariant's value, or the placeholder of a hidden part that TLC needs.
+  /// Returns the invariant's value.
   ///
   /// @throws UnevaluableException if TLC fails on the formula
-  Value evaluate(Value state) {
+  private Value evaluate(Value state) {
     try {
       var service = tlc.get();
-      var answer = conditions.probe(service, state).orElseGet(() -> withoutProbe(service, state));
-      countEvaluation(answer.overrides());
+      var value = service.values(List.of(named.name()), state).getFirst();
       service.remarks().warnings().stream()
           .filter(it -> !it.isDoubt())
           .forEach(it -> notes.accept("warning: " + it.text()));
-      return answer.value();
+      return value;
     } catch (TlcException e) {
       var fault = e.fault();
       if (fault.kind() == Fault.Kind.SYSTEM) {
@@ -104,18 +65,6 @@ final class InvariantQuery {
       }
       var place = fault.spots().isEmpty() ? named.place() : fault.spots().getLast().toString();
       throw new UnevaluableException(place, named.name(), shortened(fault.message()));
-    }
-  }
-
-  /// Evaluates only the invariant. Asks a new TLC if a probe has ended this one.
-  private SpecService.Probed withoutProbe(SpecService service, Value state) {
-    try {
-      return service.valueInPartial(named.name(), state, Set.of()).await();
-    } catch (TlcException e) {
-      if (service.isRunning()) {
-        throw e;
-      }
-      return tlc.get().valueInPartial(named.name(), state, Set.of()).await();
     }
   }
 

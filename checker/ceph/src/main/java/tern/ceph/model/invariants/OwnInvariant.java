@@ -2,119 +2,82 @@ package tern.ceph.model.invariants;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.ToIntFunction;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
-import tern.ceph.codec.StateMask;
+import org.jspecify.annotations.Nullable;
+import tern.ceph.codec.ClusterCodec;
 import tern.ceph.model.file.SpecProperties.Named;
-import tern.checker.value.Bool;
 import tern.checker.value.Value;
-import tern.engine.system.ProjectedTest;
 import tern.kernel.cluster.Cluster;
+import tern.support.UserError;
+import tern.tla.eval.value.Undefined;
+import tern.tla.referee.Disagreement;
 import tern.tla.tlc.SpecService;
-import tern.tla.wire.Placeholder;
+import tern.tla.wire.Condition;
 
-/// Decides one of a user's invariants with TLC, and caches the answers. Thread-safe.
-///
-/// TLC receives each state through a [StateMask], which at first hides everything. If TLC needs a
-/// hidden part, it names that part instead of answering, and the mask shows it from then on. An
-/// answer therefore applies to every state that looks the same through the mask.
-///
-/// Earlier masks are tried first. An invariant often needs most of its fields only in a few states,
-/// such as those with a certain message in flight.
-final class OwnInvariant implements ProjectedTest<Cluster> {
-  /// The number of answers from which an earlier mask is kept. Others were only a step to the next.
-  private static final int MIN_ANSWERS_TO_KEEP = 8;
+/// Decides one of a user's invariants with Tern's evaluator, or with TLC where that has no answer.
+/// Thread-safe.
+final class OwnInvariant implements Predicate<Cluster> {
+  /// The number of states after which the user hears that TLC slows the search down.
+  private static final int MANY_FOR_TLC = 1_000;
 
-  /// The memory that the engine may spend on remembering the result of one test.
-  private static final int BYTES_PER_RESULT = 64;
-
-  /// The answer for a masked state on which TLC has failed without naming a hidden part.
-  private static final Value FAILED = Value.of("failed");
+  private static final ClusterCodec CLUSTERS = new ClusterCodec();
 
   private final Named named;
-  private final ConditionWatch conditions;
+  private final Supplier<EvaluatedInvariants> evaluators;
   private final InvariantQuery query;
-  private final long maxBytes;
-  private final LongAdder resultBytes = new LongAdder();
+  private final Consumer<String> notes;
+  private final AtomicLong leftToTlc = new AtomicLong();
 
-  private volatile Caches caches = new Caches(List.of(new AnswerCache(StateMask.HIDING_ALL)));
+  /// Null until the first state is tested, since it needs TLC to read the spec.
+  private volatile @Nullable Started started;
 
-  /// The caches, of which each has a mask that shows more than those before it.
-  ///
-  /// An instance is also the [#projection]. The engine compares projections by identity, and reuses
-  /// its results only until `caches` is another instance.
-  private static final class Caches implements ToIntFunction<Cluster> {
-    final List<AnswerCache> all;
+  private record Started(EvaluatedInvariants evaluator, ConditionWatch conditions) {}
 
-    Caches(List<AnswerCache> all) {
-      this.all = all;
-    }
-
-    StateMask widest() {
-      return all.getLast().mask();
-    }
-
-    @Override
-    public int applyAsInt(Cluster cluster) {
-      return all.getLast().id(cluster);
-    }
-  }
-
-  /// The limits of the cache.
-  ///
-  /// @param maxBytes the size of the masked states at which the cache is emptied
-  /// @param window the number of TLC's evaluations over which the cache's benefit is measured
-  record Tuning(long maxBytes, int window) {
-    static final Tuning DEFAULT = new Tuning(128L << 20, 5_000);
-  }
-
-  /// Creates an invariant that TLC has not evaluated.
-  ///
-  /// @param modules the user's modules, whose conditions are watched
   OwnInvariant(
       Named named,
-      Set<String> modules,
+      Supplier<EvaluatedInvariants> evaluators,
       Supplier<SpecService> tlc,
-      Consumer<String> notes,
-      Tuning tuning) {
+      Consumer<String> notes) {
     this.named = named;
-    this.conditions = new ConditionWatch(named.name(), modules);
-    this.query = new InvariantQuery(named, conditions, tlc, notes, tuning.window());
-    this.maxBytes = tuning.maxBytes();
+    this.evaluators = evaluators;
+    this.query = new InvariantQuery(named, tlc, notes);
+    this.notes = notes;
+  }
+
+  private synchronized Started start() {
+    var known = started;
+    if (known == null) {
+      var evaluator = evaluators.get();
+      known = new Started(evaluator, new ConditionWatch(named.name(), evaluator));
+      started = known;
+    }
+    return known;
   }
 
   Named named() {
     return named;
   }
 
-  ConditionWatch conditions() {
-    return conditions;
+  /// Whether another state could show a further condition to arise.
+  boolean awaitsConditions() {
+    return start().conditions.isOpen();
   }
 
-  @Override
-  public ToIntFunction<Cluster> projection() {
-    return caches;
-  }
-
-  @Override
-  public void countReuse() {
-    query.countState();
+  List<Condition> missingConditions() {
+    var known = started;
+    return known == null ? List.of() : known.conditions.missing();
   }
 
   /// Like [#holds], but false where TLC cannot evaluate the invariant. A search then finds a trace
   /// to that state, as it does to a violation.
   @Override
   public boolean test(Cluster cluster) {
-    resultBytes.add(BYTES_PER_RESULT);
     try {
       return holds(cluster);
     } catch (UnevaluableException _) {
-      invalidateEngineResults(); // the error may depend on a hidden part
       return false;
     }
   }
@@ -123,81 +86,45 @@ final class OwnInvariant implements ProjectedTest<Cluster> {
   ///
   /// @throws UnevaluableException if it is neither true nor false there
   boolean holds(Cluster cluster) {
-    query.countState();
-    forgetIfFull();
-    while (true) {
-      var known = caches;
-      var answer = FAILED;
-      for (var cache : known.all) {
-        answer = cache.answer(cluster, this::evaluateMasked);
-        if (answer instanceof Bool) {
-          return answer.equals(Bool.TRUE);
-        }
-      }
-      var needed = Placeholder.name(answer);
-      if (needed.isEmpty()) {
-        return holdsAfterFailure(known.widest(), cluster);
-      }
-      widen(mask -> mask.showing(needed.get()));
+    var known = started;
+    var own = known != null ? known : start();
+    boolean holds;
+    try {
+      holds = own.evaluator.holds(named.name(), cluster);
+    } catch (Undefined reason) {
+      holds = askTlc(cluster, reason);
     }
-  }
-
-  Optional<String> failingPart(Cluster cluster) {
-    return query.failingPart(StateMask.SHOWING_ALL.encode(cluster));
-  }
-
-  /// Decides the invariant on the whole state after TLC has failed without naming a hidden part, as
-  /// it does in arithmetic. Then hides each part on its own, and shows those that TLC needs.
-  ///
-  /// @throws UnevaluableException if TLC also fails on the whole state
-  private boolean holdsAfterFailure(StateMask mask, Cluster cluster) {
-    boolean holds = query.decide(StateMask.SHOWING_ALL.encode(cluster));
-    var needed =
-        mask.hiddenPaths().stream()
-            .filter(
-                it -> !(evaluateMasked(StateMask.hidingOnly(it).encode(cluster)) instanceof Bool))
-            .toList();
-    if (needed.isEmpty()) {
-      widen(_ -> StateMask.SHOWING_ALL);
+    if (holds) {
+      own.conditions.watch(cluster);
     }
-    needed.forEach(path -> widen(it -> it.showing(path)));
     return holds;
   }
 
-  private synchronized void widen(UnaryOperator<StateMask> change) {
-    var widest = caches.widest();
-    var wider = change.apply(widest);
-    if (!wider.equals(widest)) { // another thread may have needed the same part
-      var kept = caches.all.stream().filter(it -> it.answers() >= MIN_ANSWERS_TO_KEEP);
-      caches = new Caches(Stream.concat(kept, Stream.of(new AnswerCache(wider))).toList());
+  /// Like [#holds], but TLC confirms a violation.
+  ///
+  /// @throws UserError if it does not
+  boolean holdsForTlc(Cluster cluster) {
+    if (holds(cluster)) {
+      return true;
     }
-  }
-
-  /// Keeps the engine from applying the latest result to other states, by giving it a new
-  /// projection. TLC's answers stay cached.
-  private synchronized void invalidateEngineResults() {
-    caches = new Caches(caches.all);
-  }
-
-  private boolean isFull() {
-    long states = caches.all.stream().mapToLong(AnswerCache::bytes).sum();
-    return states + resultBytes.sum() > maxBytes;
-  }
-
-  private void forgetIfFull() {
-    if (isFull()) {
-      synchronized (this) {
-        caches = new Caches(caches.all.stream().map(it -> new AnswerCache(it.mask())).toList());
-        resultBytes.reset();
-      }
+    var state = CLUSTERS.encode(cluster);
+    if (query.decide(state)) {
+      throw new Disagreement(state, named.name(), Value.of(false), Value.of(true)).asError();
     }
+    return false;
   }
 
-  private Value evaluateMasked(Value state) {
-    try {
-      return query.evaluate(state);
-    } catch (UnevaluableException _) {
-      return FAILED;
+  private boolean askTlc(Cluster cluster, Undefined reason) {
+    boolean holds = query.decide(CLUSTERS.encode(cluster));
+    if (leftToTlc.incrementAndGet() == MANY_FOR_TLC) {
+      notes.accept(
+          "%s: %s has %s, which only TLC evaluates; that is slow, so do without it if you can"
+              .formatted(named.place(), named.name(), reason.getMessage()));
     }
+    return holds;
+  }
+
+  Optional<String> failingPart(Cluster cluster) {
+    return query.failingPart(CLUSTERS.encode(cluster));
   }
 }

@@ -11,7 +11,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import tern.binding.Installation;
 import tern.ceph.model.claims.Vacuity;
 import tern.ceph.model.file.SpecProperties;
 import tern.ceph.trace.describe.ExplainedTest;
@@ -51,17 +50,15 @@ public final class OwnInvariants {
 
   /// Returns the invariants among a model's properties, without starting TLC.
   public static OwnInvariants of(SpecProperties properties, Config config, InvariantEvaluator tlc) {
-    var modules = properties.ownModules(Installation.spec());
     Function<Config, List<OwnInvariant>> factory =
         constants ->
             properties.invariants().stream()
                 .map(it ->
                     new OwnInvariant(
                         it,
-                        modules,
+                        () -> tlc.evaluated(properties, constants),
                         () -> tlc.service(properties, constants),
-                        tlc::noteOnce,
-                        OwnInvariant.Tuning.DEFAULT))
+                        tlc::noteOnce))
                 .toList();
     return new OwnInvariants(factory, factory.apply(config), tlc::doubts);
   }
@@ -91,7 +88,7 @@ public final class OwnInvariants {
 
   /// Evaluates each invariant in these states, but only until all its conditions have arisen.
   public void watchIn(Stream<Cluster> states) {
-    Predicate<OwnInvariant> isOpen = it -> it.conditions().isOpen();
+    Predicate<OwnInvariant> isOpen = OwnInvariant::awaitsConditions;
     var remaining = states.iterator();
     while (all.stream().anyMatch(isOpen) && remaining.hasNext()) {
       var state = remaining.next();
@@ -103,7 +100,7 @@ public final class OwnInvariants {
     }
   }
 
-  /// Returns the doubts about the values that TLC has computed so far.
+  /// Returns the doubts about the values that have been computed so far.
   public List<Warning> doubts() {
     return doubts.get();
   }
@@ -111,8 +108,7 @@ public final class OwnInvariants {
   /// Returns the conditions that have not arisen in any state that has been tested.
   public List<Vacuity> vacuities() {
     return all.stream()
-        .flatMap(
-            it -> it.conditions().missing().stream().map(c -> new Vacuity(it.named().name(), c)))
+        .flatMap(it -> it.missingConditions().stream().map(c -> new Vacuity(it.named().name(), c)))
         .toList();
   }
 
@@ -128,7 +124,7 @@ public final class OwnInvariants {
 
   /// Like [#properties], but each throws an [UnevaluableException] where TLC cannot evaluate it.
   public List<Property> strictProperties() {
-    return all.stream().map(it -> property(it, new Test(it, it::holds))).toList();
+    return all.stream().map(it -> property(it, new Test(it, it::holdsForTlc))).toList();
   }
 
   /// Returns the part of the named invariant that is false in a state.
@@ -177,7 +173,7 @@ public final class OwnInvariants {
     for (int steps = 0; steps < states.size(); steps++) {
       for (var invariant : all) {
         try {
-          var _ = invariant.holds(states.get(steps));
+          var _ = invariant.holdsForTlc(states.get(steps));
         } catch (UnevaluableException e) {
           throw e.in(stateAfter(behaviour, steps));
         }

@@ -1,7 +1,7 @@
 /// Decides the `INVARIANT`s that a user has written in TLA+ on the states of the kernel.
 ///
-/// TLC evaluates each invariant, but receives only the parts of a state that the invariant has
-/// turned out to read. Most states agree on those parts, so TLC is rarely asked.
+/// Tern's evaluator computes each invariant, and TLC takes the states in which it cannot. TLC also
+/// confirms each violation that is reported, and recomputes 1,000 or more of the states, or all.
 ///
 /// ## Vacuous invariants
 ///
@@ -20,7 +20,7 @@
 /// | a comparison with a string, also in a `PROPERTY` | neither the spec nor the model has that string |
 ///
 /// `P => FALSE` says that `P` never arises, so it gets no warning; nor does a quantifier or branch
-/// whose body is `TRUE` or `FALSE`.
+/// whose body is `TRUE` or `FALSE`, or a condition that only TLC can evaluate.
 @Internal
 @NullMarked
 package tern.ceph.model.invariants;

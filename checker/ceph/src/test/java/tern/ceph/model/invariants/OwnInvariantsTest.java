@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,10 +35,12 @@ import tern.kernel.invariant.Invariants;
 import tern.kernel.invariant.Property;
 import tern.testing.Sharded;
 import tern.testing.TestSeed;
+import tern.tla.formula.Formula;
 import tern.tla.tlc.SpecService;
 import tern.tla.tlc.TlcException;
+import tern.tla.wire.ExportRequest;
 
-/// Compares the cached verdicts on a user's invariants with independent ones, state by state.
+/// Compares the evaluator's verdicts on a user's invariants with independent ones, state by state.
 @Tag("exhaustive")
 final class OwnInvariantsTest {
   private static final int GENERATED_PER_MODEL = 50;
@@ -110,7 +112,7 @@ final class OwnInvariantsTest {
       int varying = 0;
       for (int i = 0; i < questions.size(); i++) {
         var invariant = questions.get(i).name();
-        var expected = uncached(own.tlc(), invariant, whole);
+        var expected = ofTlc(own.tlc(), invariant, whole);
         assertEquals(expected, truths(graph, i), formulas.get(invariant));
         assertEquals(Collections.frequency(expected, true), graph.verdicts().get(i).states());
         varying += new HashSet<>(expected).size() - 1;
@@ -128,10 +130,14 @@ final class OwnInvariantsTest {
     var codec = ClusterCodec.remembering();
     var whole = states(OwnModel.explore(model, List.of())).stream().map(codec::encode).toList();
     var random = new SplittableRandom(TestSeed.VALUE + name.hashCode());
-    var generator = new RandomInvariants(random, whole);
+    // Only TLC can turn a set into a string, and such a condition gets no warning.
+    var conditions =
+        Stream.generate(new RandomInvariants(random, whole)::next)
+            .filter(it -> !it.contains("ToString"))
+            .iterator();
     var formulas = new LinkedHashMap<String, String>();
     for (int i = 0; i < GENERATED_PER_MODEL; i++) {
-      formulas.put("P" + i, (i % 2 == 0 ? "" : "~") + generator.next());
+      formulas.put("P" + i, (i % 2 == 0 ? "" : "~") + conditions.next());
       var form = GUARDS.get(random.nextInt(GUARDS.size()));
       formulas.put("Inv" + i, form.replace("$P", "P" + i).replace("$Q", "(0 \\in DOMAIN mds)"));
     }
@@ -143,7 +149,7 @@ final class OwnInvariantsTest {
       var answers = new HashSet<Boolean>();
       for (int i = 0; i < guarded.size(); i++) {
         if (verdicts.get(i).holds()) { // otherwise TLC cannot evaluate the condition
-          boolean arises = uncached(own.tlc(), "P" + i, whole).contains(true);
+          boolean arises = ofTlc(own.tlc(), "P" + i, whole).contains(true);
           assertEquals(
               arises ? 0 : 1,
               Collections.frequency(reported, "Inv" + i),
@@ -156,7 +162,7 @@ final class OwnInvariantsTest {
   }
 
   /// Returns TLC's verdict on each state, which is false where TLC cannot evaluate the invariant.
-  private static List<Boolean> uncached(SpecService tlc, String invariant, List<Value> states) {
+  private static List<Boolean> ofTlc(SpecService tlc, String invariant, List<Value> states) {
     try {
       return tlc.valuesInEach(List.of(invariant), states).stream()
           .map(it -> it.getFirst().equals(Bool.TRUE))
@@ -164,67 +170,46 @@ final class OwnInvariantsTest {
     } catch (TlcException _) {
       return states.size() == 1
           ? List.of(false)
-          : states.stream().map(it -> uncached(tlc, invariant, List.of(it)).getFirst()).toList();
+          : states.stream().map(it -> ofTlc(tlc, invariant, List.of(it)).getFirst()).toList();
     }
   }
 
   @Test
-  void theCacheSavesEvaluationsOrElseSaysSoAndStaysSmall() throws IOException {
-    var formulas = new LinkedHashMap<>(Map.of("Whole", "Len(ToString(vars)) % 2 = 0"));
-    formulas.put(
-        "Narrow", "\\A r \\in Ranks : Cardinality(DOMAIN mds[r].exports) <= mds[r].lastTid + 1");
-    try (var own = new OwnModel("handover", formulas, directory)) {
-      var named = own.file.properties().invariants();
-      var limits = new OwnInvariant.Tuning(/* maxBytes= */ 100_000, /* window= */ 100);
-      var slow = new ArrayList<String>();
-      var whole = new OwnInvariant(named.getFirst(), Set.of(), own::tlc, slow::add, limits);
-      var graph = own.explore(List.of(Question.ofState("Whole", Question.Kind.INVARIANT, whole)));
-      var codec = ClusterCodec.remembering();
-      var states = states(graph);
-      var encoded = states.stream().map(codec::encode).toList();
-      assertEquals(uncached(own.tlc(), "Whole", encoded), truths(graph, 0));
-      assertEquals(1, slow.size(), slow.toString());
-      assertTrue(slow.getFirst().contains("Whole reads so much of the state"), slow.toString());
-      // Ids count from 0 in the current cache, so a new state's id is the number of stored states.
-      int stored = whole.projection().applyAsInt(states.get(1));
-      assertTrue(stored < states.size() / 10, stored + " states are stored");
-
-      var evaluations = new AtomicInteger();
-      var narrow =
-          new OwnInvariant(
-              named.getLast(),
-              Set.of(),
-              () -> {
-                evaluations.incrementAndGet();
-                return own.tlc();
-              },
-              slow::add,
-              limits);
-      var _ = own.explore(List.of(Question.ofState("Narrow", Question.Kind.INVARIANT, narrow)));
-      assertTrue(evaluations.get() < 80, evaluations.get() + " evaluations");
-      assertEquals(1, slow.size());
-    }
-  }
-
-  @Test
-  void dropKeepsTheCacheButAnOverrideThatNeedsTheWholeStateIsNamed() throws IOException {
+  void tlcTakesAnInvariantThatTheEvaluatorCannotComputeAndTheUserHearsOfIt() throws IOException {
     var formulas = new LinkedHashMap<String, String>();
     formulas.put("Dropping", "\\A r \\in Ranks : Drop(mds[r].exports, {\"/a\"}) = Empty");
-    formulas.put("Copying", "TLCEval([r \\in Ranks |-> TLCEval(mds[r])])[0].exports = Empty");
-    formulas.put("Asserting", "Assert(mds[0].lastTid >= 0, \"negative\")");
+    formulas.put("Timed", "JavaTime > 0 /\\ mds[0].lastTid = 0");
+    try (var own = new OwnModel("cancel", formulas, directory)) {
+      var invariants = own.invariants();
+      var graph = own.explore(invariants.questions());
+      var whole = states(graph).stream().map(ClusterCodec.remembering()::encode).toList();
+
+      assertEquals(ofTlc(own.tlc(), "Dropping", whole), truths(graph, 0));
+      assertEquals(ofTlc(own.tlc(), "Timed", whole), truths(graph, 1));
+      var slow = own.notes.stream().filter(it -> it.contains("only TLC evaluates")).toList();
+      assertEquals(1, slow.size(), own.notes::toString);
+      assertTrue(slow.getFirst().contains("Timed has JavaTime,"), slow::toString);
+    }
+  }
+
+  /// The evaluator gets the formula of another invariant.
+  @Test
+  void tlcNoticesAWrongAnswerOfTheEvaluator() throws IOException {
+    var formulas = new LinkedHashMap<>(Map.of("Early", "mds[0].lastTid = 0"));
     try (var own = new OwnModel("handover", formulas, directory)) {
-      var limits = new OwnInvariant.Tuning(/* maxBytes= */ 10_000_000, /* window= */ 100);
-      var slow = new ArrayList<String>();
-      for (var named : own.file.properties().invariants()) {
-        var test = new OwnInvariant(named, Set.of(), own::tlc, slow::add, limits);
-        var graph =
-            own.explore(List.of(Question.ofState(named.name(), Question.Kind.INVARIANT, test)));
-        var whole = states(graph).stream().map(ClusterCodec.remembering()::encode).toList();
-        assertEquals(uncached(own.tlc(), named.name(), whole), truths(graph, 0));
-      }
-      assertEquals(1, slow.size(), slow::toString);
-      assertTrue(
-          slow.getFirst().contains("Asserting uses the Java override of Assert,"), slow::toString);
+      var spec =
+          own.tlc().resolved(new ExportRequest(List.of("Early"), List.of(), List.of(), "", ""));
+      spec.formulas().put("Early", new Formula.Truth(true));
+      var wrong = new EvaluatedInvariants(spec, own::tlc);
+      var graph =
+          own.explore(
+              List.of(
+                  Question.ofState(
+                      "Early", Question.Kind.INVARIANT, it -> wrong.holds("Early", it))));
+
+      assertTrue(graph.verdicts().getFirst().holds());
+      var message = wrong.review().orElseThrow().getMessage();
+      assertTrue(message.contains("the evaluator gives TRUE, and TLC gives FALSE"), message);
     }
   }
 }

@@ -3,6 +3,7 @@ package tern.tla.child.export;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.tla.child.actions.ActionSplitter;
@@ -12,6 +13,7 @@ import tern.tla.child.actions.TemporalProperties;
 import tern.tla.formula.Formula;
 import tern.tla.formula.Primitive;
 import tern.tla.formula.ResolvedSpec;
+import tern.tla.formula.ResolvedSpec.Probe;
 import tern.tla.formula.ResolvedSpec.Safety;
 import tern.tla.wire.ExportRequest;
 import tla2sany.semantic.ExprNode;
@@ -36,6 +38,9 @@ public final class SpecExport {
   public ResolvedSpec export(ExportRequest request, List<ExprNode> assumptions) {
     var formulas = new LinkedHashMap<String, Formula>();
     request.formulas().forEach(name -> formulas.put(name, stateFunction(name)));
+    var probes = new LinkedHashMap<String, List<Probe>>();
+    var probed = Set.copyOf(request.probedModules());
+    formulas.forEach((name, it) -> probes.put(name, Conditions.of(it, expressions, probed)));
     var properties = new LinkedHashMap<String, Safety>();
     request.properties().forEach(name -> properties.put(name, safety(name)));
     var init = init();
@@ -53,6 +58,7 @@ public final class SpecExport {
         init,
         next,
         formulas,
+        probes,
         actionConstraint,
         properties,
         assumed,

@@ -286,7 +286,7 @@ final class StepMarks {
     Definition passed = expressions.symbols.definition(operator);
     List<Formula> parameters = passed.parameters().stream().map(Symbol::of).toList();
     var site = new Site(passed.name(), passed.name(), parameters);
-    Definition marked = withBody(passed, mark(site, () -> follow(passed.body())));
+    Definition marked = passed.withBody(mark(site, () -> follow(passed.body())));
     return new Formula.Let(List.of(marked), new Formula.Operator(marked));
   }
 
@@ -341,20 +341,9 @@ final class StepMarks {
 
   /// Returns a call of a copy of a definition. A copy of a local one is defined at that call.
   private Formula copy(Definition original, Formula body, List<Formula> arguments) {
-    Definition copy = withBody(original, body);
+    Definition copy = original.withBody(body);
     Formula call = copy.of(arguments);
     return localDefinitions.contains(original) ? new Formula.Let(List.of(copy), call) : call;
-  }
-
-  private static Definition withBody(Definition original, Formula body) {
-    var copy =
-        new Definition(
-            original.name(),
-            original.parameters(),
-            /* isRecursive= */ false,
-            /* isConstant= */ false);
-    copy.define(body);
-    return copy;
   }
 
   private @Nullable OpDefNode definitionOf(SymbolNode name) {

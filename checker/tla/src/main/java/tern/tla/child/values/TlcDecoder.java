@@ -2,7 +2,6 @@ package tern.tla.child.values;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import tern.checker.value.ByteReader;
 import tern.checker.value.Tag;
@@ -29,18 +28,12 @@ public final class TlcDecoder {
   private static final Domain PLACEHOLDER = Domain.of(new Value[0]);
 
   private final ByteReader in;
-  private final Function<String, Value> valueOfString;
   final List<Value> strings = new ArrayList<>();
   final List<Domain> domains = new ArrayList<>();
   final List<Value> composites = new ArrayList<>();
 
   public TlcDecoder(ByteReader in) {
-    this(in, StringValue::new);
-  }
-
-  public TlcDecoder(ByteReader in, Function<String, Value> valueOfString) {
     this.in = in;
-    this.valueOfString = valueOfString;
   }
 
   /// Reads a state. A variable may have the name of a model value.
@@ -69,7 +62,7 @@ public final class TlcDecoder {
       case Tag.TRUE -> BoolValue.ValTrue;
       case Tag.INT -> IntValue.gen(Math.toIntExact(in.readNumber()));
       case Tag.NEW_STRING -> {
-        Value string = valueOfString.apply(in.readString());
+        Value string = new StringValue(in.readString());
         strings.add(string);
         yield received(string, place);
       }

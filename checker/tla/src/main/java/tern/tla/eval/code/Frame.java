@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 import tern.tla.eval.value.Pool;
+import tern.tla.eval.value.Undefined;
 import tern.tla.eval.value.Val;
 
 /// All that one thread changes while it evaluates: the current step, and the memos.
@@ -38,6 +39,9 @@ public final class Frame {
   /// Null if the search lists all steps.
   @Nullable Chooser chooser;
 
+  /// Null unless the search records its routes.
+  @Nullable Routes routes;
+
   /// The table of each [Memo], and the value of each [Once], by its index.
   @Nullable MemoTable[] tables = {};
 
@@ -48,6 +52,9 @@ public final class Frame {
 
   private final int[] ownNext;
   private int ticks;
+
+  /// The number of polls after which the evaluation gives up.
+  private long pollsLeft = Long.MAX_VALUE;
 
   public Frame(Pool pool, int width) {
     this.pool = pool;
@@ -78,8 +85,10 @@ public final class Frame {
   /// Prepares the search for the successors of a state, which [#found] then holds.
   ///
   /// @param itsChooser receives the steps instead, unless it is null
-  public Env beginSearch(int[] state, @Nullable Chooser itsChooser) {
+  /// @param itsRoutes receives the route to each step, unless it is null
+  public Env beginSearch(int[] state, @Nullable Chooser itsChooser, @Nullable Routes itsRoutes) {
     chooser = itsChooser;
+    routes = itsRoutes;
     System.arraycopy(state, 0, ownNext, 0, ownNext.length);
     next = ownNext;
     naming = null;
@@ -100,6 +109,16 @@ public final class Frame {
     return assigned == allVariables || isInEnabled;
   }
 
+  /// Whether one of several alternatives is enough, since all lead to the same step.
+  boolean needsOneRoute() {
+    return isInEnabled || (assigned == allVariables && routes == null);
+  }
+
+  /// Runs the alternative with this index.
+  boolean take(int index, Step step, Env env) {
+    return routes == null ? step.run(env) : routes.takeAlternative(index, step, env);
+  }
+
   /// Returns the [#chooser] if it has a say now, or else null. Once an action needs only a truth
   /// value, all alternatives lead to the same step.
   @Nullable Chooser steering() {
@@ -108,9 +127,27 @@ public final class Frame {
 
   /// Counts an iteration or a call, so that an interrupt can end an endless evaluation.
   void tick() {
-    if (++ticks % TICKS_BETWEEN_POLLS == 0 && Thread.currentThread().isInterrupted()) {
-      throw new CancellationException("the evaluation of the spec was interrupted");
+    if (++ticks % TICKS_BETWEEN_POLLS == 0) {
+      poll();
     }
+  }
+
+  private void poll() {
+    if (Thread.currentThread().isInterrupted()) {
+      throw new CancellationException("the evaluation of the spec was interrupted");
+    } else if (--pollsLeft < 0) {
+      throw new Undefined("too much work");
+    }
+  }
+
+  /// Lets the evaluation give up after about so many iterations and calls.
+  public void limitWork(long maxTicks) {
+    ticks = 0;
+    pollsLeft = maxTicks / TICKS_BETWEEN_POLLS;
+  }
+
+  boolean isOutOfWork() {
+    return pollsLeft < 0;
   }
 
   /// Makes room for a cache's index.

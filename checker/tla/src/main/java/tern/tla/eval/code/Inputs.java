@@ -32,13 +32,20 @@ public final class Inputs {
   }
 
   public boolean hasVariable() {
-    return paths.stream().anyMatch(Inputs::hasVariable);
+    return variables() != 0;
   }
 
-  private static boolean hasVariable(Expr expr) {
-    return expr instanceof Path.Member it
-        ? hasVariable(it.parent) || hasVariable(it.key)
-        : expr instanceof Path.Variable;
+  /// Returns the variables in the paths, as a set of bits.
+  public long variables() {
+    return paths.stream().mapToLong(Inputs::variables).reduce(0, (some, more) -> some | more);
+  }
+
+  private static long variables(Expr expr) {
+    return switch (expr) {
+      case Path.Member it -> variables(it.parent) | variables(it.key);
+      case Path.Variable it -> 1L << it.index;
+      default -> 0;
+    };
   }
 
   public boolean hasPrime() {

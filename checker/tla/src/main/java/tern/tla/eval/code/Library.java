@@ -37,6 +37,7 @@ public final class Library {
       case EQUIVALENT -> binary(1, x, (a, b) -> Atom.of(a.truth() == b.truth()));
       case EQUAL -> new Logic.Equal(x[0], x[1]);
       case UNEQUAL -> Logic.not(caches.around(new Logic.Equal(x[0], x[1])));
+      case ATTEMPT -> Logic.attempt(x[0]);
       case PRIME, UNCHANGED, ENABLED, STEP_OR_STUTTER, CHANGING_STEP ->
           new Failure("an operator of actions as an argument");
 

@@ -3,6 +3,7 @@ package tern.tla.eval.code;
 import java.util.List;
 import tern.tla.eval.value.Order;
 import tern.tla.eval.value.Sets;
+import tern.tla.eval.value.Undefined;
 import tern.tla.eval.value.Val;
 
 /// The connectives and the basic relations.
@@ -15,6 +16,22 @@ public final class Logic {
 
   public static Expr or(List<Expr> parts) {
     return new Or(/* isExhaustive= */ false, Expr.array(parts));
+  }
+
+  static Expr attempt(Expr formula) {
+    return new Expr.Test(1, formula) {
+      @Override
+      public boolean test(Env env) {
+        try {
+          return parts[0].test(env);
+        } catch (Undefined | ArithmeticException failure) {
+          if (env.frame.isOutOfWork()) {
+            throw failure;
+          }
+          return false;
+        }
+      }
+    };
   }
 
   public static Expr not(Expr formula) {

@@ -124,6 +124,9 @@ public final class Steps {
       } else {
         frame.found.add(event, frame.next);
       }
+      if (frame.routes != null) {
+        frame.routes.endInStep();
+      }
       return true;
     }
   }
@@ -172,9 +175,9 @@ public final class Steps {
       }
       boolean isFound = false;
       for (int i = 0;
-          i < steps.length && !(isFound && !hasNames && env.frame.needsOnlyTruth());
+          i < steps.length && !(isFound && !hasNames && env.frame.needsOneRoute());
           i++) {
-        isFound |= steps[i].run(env);
+        isFound |= env.frame.take(i, steps[i], env);
       }
       return isFound;
     }
@@ -193,7 +196,7 @@ public final class Steps {
 
     @Override
     public boolean run(Env env) {
-      return (condition.test(env) ? then : otherwise).run(env);
+      return condition.test(env) ? env.frame.take(0, then, env) : env.frame.take(1, otherwise, env);
     }
   }
 
@@ -220,7 +223,7 @@ public final class Steps {
       }
       boolean isFound = false;
       for (int i = 0;
-          i < elements.size() && !(isFound && !hasNames && env.frame.needsOnlyTruth());
+          i < elements.size() && !(isFound && !hasNames && env.frame.needsOneRoute());
           i++) {
         isFound |= runFor(elements.get(i), env);
       }
@@ -228,8 +231,11 @@ public final class Steps {
     }
 
     private boolean runFor(Val element, Env env) {
-      env.frame.tick();
-      return then.run(env.with(name, element));
+      Frame frame = env.frame;
+      frame.tick();
+      return frame.routes == null
+          ? then.run(env.with(name, element))
+          : frame.routes.take(frame.pool.number(element), then, env.with(name, element));
     }
   }
 
