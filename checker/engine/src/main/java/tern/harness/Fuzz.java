@@ -15,6 +15,7 @@ import tern.engine.fuzz.CampaignSettings;
 import tern.engine.fuzz.CampaignStatistics;
 import tern.engine.fuzz.CorpusDirectory;
 import tern.engine.fuzz.RemoteBatch;
+import tern.engine.fuzz.WalkObserver;
 import tern.engine.run.FuzzListener;
 import tern.engine.run.FuzzOutcome;
 import tern.engine.run.FuzzPlan;
@@ -259,6 +260,13 @@ public final class Fuzz<S, E> {
   @Internal
   public Fuzz<S, E> warnedBy(Supplier<List<Warning>> source) {
     plan.otherWarnings = source;
+    return this;
+  }
+
+  /// Shows each step to an observer that checks it, so that the run needs no property.
+  @Internal
+  public Fuzz<S, E> observedBy(WalkObserver observer) {
+    plan.observer = observer;
     return this;
   }
 

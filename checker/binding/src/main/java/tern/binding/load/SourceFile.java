@@ -53,6 +53,15 @@ public record SourceFile(Path path, String packageName) {
     return isNamedBy(name) ? read(name).unit().className : name;
   }
 
+  /// Returns the directories of a package's sources. In the layout of Maven and Gradle, a test also
+  /// sees the main sources.
+  private List<Path> directories(String name) {
+    var main = sourceRoot().resolve("../../main/java").resolve(name.replace('.', '/')).normalize();
+    return sourceRoot().toAbsolutePath().normalize().endsWith(Path.of("src", "test", "java"))
+        ? List.of(directory(name), main)
+        : List.of(directory(name));
+  }
+
   /// Returns the directory of a package's sources. A file need not lie in a package tree.
   public Path directory(String name) {
     var own = path.resolveSibling("");
@@ -107,7 +116,7 @@ public record SourceFile(Path path, String packageName) {
               .formatted(path, unit().className));
     }
     var entries = Stream.concat(Stream.of(classes), libraries.entries().stream());
-    return new ClassPath(libraries.text(), entries.toList(), List.of(sourceRoot()));
+    return new ClassPath(libraries.text(), entries.toList(), directories(""));
   }
 
   private Unit unit() {
@@ -138,7 +147,7 @@ public record SourceFile(Path path, String packageName) {
     }
   }
 
-  /// Offers the compiler the sources of each package's [#directory].
+  /// Offers the compiler the sources of each package's [#directories].
   private final class Sources extends ForwardingJavaFileManager<JavaFileManager> {
     Sources(JavaFileManager standard) {
       super(standard);
@@ -155,12 +164,14 @@ public record SourceFile(Path path, String packageName) {
       if (at != StandardLocation.SOURCE_PATH) {
         return super.list(at, name, kinds, recurse);
       }
-      try (var all =
-          Files.isDirectory(directory(name)) ? Files.list(directory(name)) : Stream.<Path>of()) {
-        return all.filter(it -> isNamedBy(it.toString()) && !it.endsWith("module-info.java"))
-            .<JavaFileObject>map(it -> new Unit(it, name))
-            .toList();
+      var units = new ArrayList<JavaFileObject>();
+      for (var directory : directories(name)) {
+        try (var all = Files.isDirectory(directory) ? Files.list(directory) : Stream.<Path>of()) {
+          all.filter(it -> isNamedBy(it.toString()) && !it.endsWith("module-info.java"))
+              .forEach(it -> units.add(new Unit(it, name)));
+        }
       }
+      return units;
     }
 
     @Override

@@ -3,6 +3,7 @@ package tern.cli.traces;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import tern.tla.trace.SavedTraceFile;
 
 /// Guesses where a trace comes from, before it is parsed. The protocol decides how a trace is
 /// parsed, and a file may be huge or damaged, so these methods only scan the text.
@@ -37,7 +38,7 @@ public final class TraceOrigin {
 
   /// Like [#isSavedPage], but false for a trace that merely mentions the key.
   static boolean beginsAsSavedPage(String text) {
-    return text.matches("(?s)\\s*\\{\\s*\"ternPage\".*");
+    return SavedTraceFile.looksLike(text);
   }
 
   /// Returns the model's name in the header of a JSON trace, with any escapes still in it.

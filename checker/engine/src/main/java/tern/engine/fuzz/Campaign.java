@@ -99,6 +99,11 @@ public final class Campaign {
     this.replay = new CorpusReplay(subject, fuzzers.getFirst().stepper.corpus, this::share);
   }
 
+  /// Shows each step of this JVM's walks to an observer, unless that is null.
+  public void setObserver(@Nullable WalkObserver observer) {
+    fuzzers.forEach(it -> it.stepper.setObserver(observer));
+  }
+
   /// Fuzzes until the limit on events or on time is reached. If memory runs out or a call hangs,
   /// `onViolations` receives the violations of the unfinished round before the error is rethrown.
   ///

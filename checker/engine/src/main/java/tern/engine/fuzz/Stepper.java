@@ -41,6 +41,7 @@ final class Stepper {
   private long events;
   private boolean isStopped;
   private boolean countsVisits;
+  private @Nullable WalkObserver observer;
 
   // The current walk.
   private SchedulePrefix prefix = SchedulePrefix.START;
@@ -63,6 +64,16 @@ final class Stepper {
   /// Makes the walks report each [visit][Corpus#visit] to known coverage.
   void countVisits() {
     countsVisits = true;
+  }
+
+  void setObserver(@Nullable WalkObserver observer) {
+    this.observer = observer;
+  }
+
+  private void notifyObserver() {
+    if (observer != null) {
+      observer.reached(prefix, subject);
+    }
   }
 
   /// Returns the number of events of all walks so far.
@@ -153,6 +164,7 @@ final class Stepper {
     prefix = SchedulePrefix.START;
     Watchdog.at(prefix);
     subject.reset();
+    notifyObserver();
     reported = List.of();
     reportViolations(NO_FEATURE);
     if (subject.steps() == 0) {
@@ -205,6 +217,7 @@ final class Stepper {
     prefix = new SchedulePrefix(prefix, choice.name());
     Watchdog.at(prefix);
     subject.take(step);
+    notifyObserver();
     events += subject.eventsOfLastStep();
     actions.add(choice.action());
     boolean needsFeature = measuresCoverage || !subject.violated().isEmpty();

@@ -14,6 +14,7 @@ import tern.engine.fuzz.CampaignSettings;
 import tern.engine.fuzz.CampaignStatistics;
 import tern.engine.fuzz.CorpusDirectory;
 import tern.engine.fuzz.RemoteBatch;
+import tern.engine.fuzz.WalkObserver;
 import tern.engine.shrink.Causes;
 import tern.engine.shrink.Shrinker;
 import tern.engine.shrink.Triage;
@@ -44,6 +45,7 @@ public final class FuzzPlan {
   public Predicate<CampaignStatistics> isOver = _ -> false;
   public Supplier<List<Warning>> otherWarnings = List::of;
   public RemoteBatch.@Nullable Workers workers;
+  public @Nullable WalkObserver observer;
 
   CampaignSettings campaignSettings() {
     return new CampaignSettings(

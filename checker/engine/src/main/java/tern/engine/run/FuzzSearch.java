@@ -70,6 +70,7 @@ public final class FuzzSearch<S, E> {
     var settings = plan.campaignSettings();
     var subject = new Watchdog(settings.time()).call(this::createSubject);
     this.campaign = new Campaign(subject, settings, plan.corpus.get(), plan.workers);
+    campaign.setObserver(plan.observer);
     this.triage = plan.triage.apply(subject);
     this.isTimeUp = settings.clock();
   }
@@ -283,7 +284,7 @@ public final class FuzzSearch<S, E> {
     } else {
       warnings.addAll(campaign.watch(() -> endWalks(holds)));
       warnings.addAll(SimulationChecklists.doubts(fuzzed.system.takeFailures()));
-      fuzzed.lackOfProperties().ifPresent(warnings::add);
+      fuzzed.lackOfProperties().filter(_ -> plan.observer == null).ifPresent(warnings::add);
       FuzzedProtocol.unreached(unreached.stream().filter(plan.isReported).toList())
           .ifPresent(warnings::add);
       warnings.removeIf(it -> !holds && !it.outlastsViolation());

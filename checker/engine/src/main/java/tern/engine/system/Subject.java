@@ -1,6 +1,7 @@
 package tern.engine.system;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tern.engine.text.PrintableText;
@@ -92,6 +93,12 @@ public interface Subject {
   /// Returns the hash that a step adds to the coverage of the state after it.
   default int coverageOf(Choice step) {
     return step.action().hashCode();
+  }
+
+  /// Returns the current state of a protocol. Empty for any other system, and until an initial
+  /// state is chosen.
+  default Optional<Object> state() {
+    return Optional.empty();
   }
 
   /// Returns a snapshot of the current state, or null if states cannot be copied. Snapshots of

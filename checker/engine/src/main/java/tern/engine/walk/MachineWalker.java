@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -391,6 +392,12 @@ public final class MachineWalker<S, N, M, E> implements Subject {
         current == null ? 0 : shared.outline.detail().apply(current.saved.value).hashCode();
     int emptyBudget = List.of().hashCode();
     return HashMixer.mix(HashMixer.mix(node, detail), emptyBudget);
+  }
+
+  @Override
+  public Optional<Object> state() {
+    return Optional.ofNullable(current)
+        .map(it -> StateMachines.state(shared.system, it.saved.value));
   }
 
   @Override

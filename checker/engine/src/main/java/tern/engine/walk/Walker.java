@@ -488,6 +488,11 @@ public final class Walker<S, N, M, E> implements Subject {
   }
 
   @Override
+  public Optional<Object> state() {
+    return hasBegun() ? Optional.of(transitions().state(current.cells)) : Optional.empty();
+  }
+
+  @Override
   public Object save() {
     return current;
   }

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tern.checker.conform.Refines;
 import tern.checker.conform.SameGraph;
 import tern.checker.engine.Step;
 import tern.harness.Check;
@@ -36,17 +38,54 @@ final class ShardFailureTest {
   @Test
   void theReplayNamesAStepThatOnlyTheKernelAllows() {
     var comparison = SameGraph.of(new Leaky(1, true), ShardTest.SPEC);
-    var message =
-        assertThrows(AssertionError.class, () -> comparison.replay(1_000, 7)).getMessage() + "";
+    var error = assertThrows(AssertionError.class, () -> comparison.replay(1_000, 7));
     var expected =
         """
         Step 2, Write, is allowed only by the class
         Replay of Shard.tla on Leaky[attempts=1, checksAttempt=true]:
            1  Freeze
         Then only the class allows Write.
-        Again: .replay(1000, 7L)
+          Shard.tla:24  source.role = "SERVING"  is false where source.role = "FROZEN"
         """;
-    assertEquals(expected.lines().toList(), message.lines().limit(5).toList());
+    assertEquals(expected.lines().toList(), headlineAndTrace(error));
+  }
+
+  private static List<String> headlineAndTrace(AssertionError error) {
+    var headline = String.valueOf(error.getMessage()).lines().limit(1);
+    var trace = String.valueOf(error.getCause()).lines().skip(1);
+    return Stream.concat(headline, trace).toList();
+  }
+
+  @Test
+  void aRefinementSaysWhatItHasAssumed() {
+    var expected =
+        """
+        Hidden, and so not compared: acked.
+        Taken as one step: Write + Freeze.
+        """;
+    assertEquals(expected, Refines.of(new Hasty(2, true), ShardTest.SPEC).require() + "\n");
+  }
+
+  @Test
+  void aRefinementNamesAStepThatNothingExplains() {
+    var error =
+        assertThrows(AssertionError.class, Refines.of(new Leaky(1, true), ShardTest.SPEC)::require);
+    var expected =
+        """
+        Step 2, Write, is not explained by up to 3 steps of Shard.tla
+          source.role is "SERVING" in the spec, and "FROZEN" in the class
+          Before the step, Write is disabled: Shard.tla:24  source.role = "SERVING"  is false
+        ...
+           1  Freeze
+                = Freeze
+           2  Write
+                nearest: GiveUp
+                nearest: Write
+        """
+            .split("\\.\\.\\.");
+    assertTrue(String.valueOf(error.getMessage()).startsWith(expected[0].strip()), error::toString);
+    assertTrue(
+        String.valueOf(error.getCause()).endsWith(expected[1].stripTrailing()), error::toString);
   }
 
   @Test

@@ -8,6 +8,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import tern.checker.conform.Refines;
 import tern.checker.conform.SameGraph;
 import tern.harness.Check;
 import tern.harness.Fuzz;
@@ -32,6 +33,11 @@ class ShardTest {
   void theKernelReplaysItsSpec(
       @ForAll @IntRange(min = 1, max = 5) int attempts, @ForAll(supplier = Seeds.class) long seed) {
     SameGraph.of(new Shard(attempts), SPEC).replay(1_000, seed);
+  }
+
+  @Property(tries = 5)
+  void aHastyKernelImplementsTheSpec(@ForAll(supplier = Seeds.class) long seed) {
+    Refines.of(new Hasty(3, true), SPEC).fuzz(3_000, seed);
   }
 
   @Example

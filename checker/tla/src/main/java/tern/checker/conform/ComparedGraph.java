@@ -102,7 +102,7 @@ final class ComparedGraph<S, E> {
     side.expectStarts(theirs);
     var finding = side.comparer.compareStarts(theirs);
     if (finding != null) {
-      throw new ReplayReport<>(comparison).ofFinding(finding, /* origin= */ "");
+      throw new ReplayReport<>(this).ofFinding(finding, /* origin= */ "");
     }
     var numbers = javaSide.initialStates();
     var starts =

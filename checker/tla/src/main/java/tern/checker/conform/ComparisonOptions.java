@@ -2,6 +2,7 @@ package tern.checker.conform;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.engine.Internal;
 
@@ -17,5 +18,15 @@ public record ComparisonOptions(@Nullable Path config, List<Path> library, boole
 
   public ComparisonOptions {
     library = List.copyOf(library);
+  }
+
+  ComparisonOptions withConfig(Path file) {
+    return new ComparisonOptions(file, library, names);
+  }
+
+  /// Returns these options with further directories and jars.
+  ComparisonOptions withLibrary(Path... places) {
+    return new ComparisonOptions(
+        config, Stream.concat(library.stream(), Stream.of(places)).toList(), names);
   }
 }

@@ -7,8 +7,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Path;
-import tern.checker.tlc.ActionCall;
-import tern.checker.value.Value;
 import tern.engine.Internal;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
@@ -18,9 +16,8 @@ import tern.engine.verdict.Judgement;
 /// The result of a [SpecComparison].
 ///
 /// @param graphs the outcome of comparing the state graphs
-/// @param start the initial state from which the steps to a mismatch begin; null if there is only
-///   one initial state, or no such steps
-/// @param hints the likely causes of the difference
+/// @param difference the lines that describe the first difference, with its likely causes; empty if
+///   none was found
 /// @param actions the names that the spec's steps can have
 /// @param violation the spec's violation of a property in its configuration; null if TLC found none
 /// @param failingPart the part of a violated invariant that is false, or null
@@ -30,8 +27,7 @@ import tern.engine.verdict.Judgement;
 @Internal
 public record ComparisonResult(
     Outcome graphs,
-    @Nullable Value start,
-    List<String> hints,
+    List<String> difference,
     Set<String> actions,
     Mismatch.@Nullable Violation violation,
     @Nullable String failingPart,
@@ -69,13 +65,6 @@ public record ComparisonResult(
     };
   }
 
-  /// Returns the lines that describe the first difference; empty if none was found.
-  public List<String> difference() {
-    return graphs instanceof Outcome.Different(var mismatch, var _)
-        ? Stream.concat(describe(mismatch).stream(), hints.stream().map(Plain::of)).toList()
-        : List.of();
-  }
-
   /// Returns the warnings about the class.
   public List<String> warnings() {
     return scope.otherWarnings();
@@ -86,11 +75,10 @@ public record ComparisonResult(
     var part = Optional.ofNullable(failingPart).map(Plain::of).stream();
     return violation == null
         ? List.of()
-        : Stream.concat(describe(violation).stream(), part).toList();
-  }
-
-  private List<String> describe(Mismatch mismatch) {
-    return MismatchStory.tell(mismatch, start, "class", ActionCall::toString);
+        : Stream.concat(
+                MismatchStory.ofClass(violation, /* start= */ null, MismatchDetails.NONE).stream(),
+                part)
+            .toList();
   }
 
   /// Returns the lines that end a trace to the difference: one that sums it up, and then the

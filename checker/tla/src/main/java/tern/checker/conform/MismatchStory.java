@@ -23,7 +23,11 @@ public final class MismatchStory {
 
   private final String javaSide;
 
-  private MismatchStory(String javaSide, Function<ActionCall, String> names) {
+  private final MismatchDetails details;
+
+  private MismatchStory(
+      String javaSide, Function<ActionCall, String> names, MismatchDetails details) {
+    this.details = details;
     this.javaSide = javaSide;
     this.actionText = names;
   }
@@ -39,27 +43,36 @@ public final class MismatchStory {
   /// @param names formats an action
   public static List<String> tell(
       Mismatch mismatch, String javaSide, Function<ActionCall, String> names) {
-    return tell(mismatch, /* start= */ null, javaSide, names);
+    return tell(
+        mismatch, /* start= */ null, new MismatchStory(javaSide, names, MismatchDetails.NONE));
   }
 
-  /// Returns the lines that describe a mismatch, whose path begins in `start` unless that is null.
-  static List<String> tell(
-      Mismatch mismatch,
-      @Nullable Value start,
-      String javaSide,
-      Function<ActionCall, String> names) {
-    var report = new MismatchStory(javaSide, names);
+  /// Returns the lines that describe a mismatch of a user's class, whose path begins in `start`
+  /// unless that is null.
+  static List<String> ofClass(Mismatch mismatch, @Nullable Value start, MismatchDetails details) {
+    return tell(mismatch, start, new MismatchStory("class", ActionCall::toString, details));
+  }
+
+  private static List<String> tell(Mismatch mismatch, @Nullable Value start, MismatchStory report) {
     switch (mismatch) {
       case Mismatch.Beginning beginning -> report.addBeginning(beginning);
       case Mismatch.Violation violation -> report.addViolation(violation);
       case Mismatch.Steps(var path, var _, var extra) -> {
         report.addPath(start, path);
-        extra.forEach(report::addExtraStep);
+        for (var step : extra) {
+          report.addExtraStep(step);
+          report
+              .details
+              .ofExtraSteps()
+              .getOrDefault(step, List.of())
+              .forEach(it -> report.lines.add("  " + it));
+        }
       }
       case Mismatch.Truth(var path, var _, var predicate, var spec, var kernel) -> {
         report.addPath(start, path);
         report.lines.add(
-            "%s is %s in the spec and %s in the %s.".formatted(predicate, spec, kernel, javaSide));
+            "%s is %s in the spec and %s in the %s."
+                .formatted(predicate, spec, kernel, report.javaSide));
       }
       case Mismatch.Unevaluated(var path, var _, var problem) -> {
         report.addPath(start, path);
@@ -72,7 +85,7 @@ public final class MismatchStory {
 
   /// Returns the lines of a path, which begins in `start` unless that is null.
   static List<String> steps(@Nullable Value start, List<ActionCall> path) {
-    var report = new MismatchStory("class", ActionCall::toString);
+    var report = new MismatchStory("class", ActionCall::toString, MismatchDetails.NONE);
     report.addPath(start, path);
     return report.lines.stream().map(Plain::of).toList();
   }
@@ -151,6 +164,7 @@ public final class MismatchStory {
     }
     for (int i = 0; i < path.size(); i++) {
       addStep(i + 1, path.get(i));
+      details.ofStep(i).forEach(it -> lines.add("        " + it));
     }
   }
 

@@ -10,6 +10,7 @@ import tern.checker.engine.Step;
 import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.TraceStep;
 import tern.engine.page.TraceFiles;
+import tern.engine.report.Diagram;
 import tern.engine.report.TraceEnd;
 import tern.engine.system.Thrown;
 import tern.engine.text.Plain;
@@ -17,11 +18,11 @@ import tern.support.Excerpt;
 import tern.tla.tlc.Behaviour;
 
 /// Builds the error of a failed replay, and saves its steps for `tern page`.
-record ReplayReport<S, E>(SpecComparison<S, E> comparison) {
+record ReplayReport<S, E>(ComparedGraph<S, E> graph) {
   /// Returns the error for the failure at the end of a route.
   ///
   /// @param origin the line that says how to meet the failure again
-  AssertionError ofRoute(ComparedGraph<S, E> graph, Route<E> route, String origin) {
+  AssertionError ofRoute(Route<E> route, String origin) {
     var states = graph.side.search.graph();
     var start = graph.side.comparer.ifSeveralStarts(graph.value(route.start()));
     var failure = Objects.requireNonNull(graph.at(route.end()).failure());
@@ -35,7 +36,8 @@ record ReplayReport<S, E>(SpecComparison<S, E> comparison) {
     return switch (failure) {
       case ReplayFailure.Differs<S, E>(var found) ->
           ofFinding(
-              new Finding<>(after(calls, found.mismatch()), start, path, found.unmatched()),
+              new Finding<>(
+                  after(calls, found.mismatch()), start, path, found.unmatched(), found.refused()),
               origin);
       case ReplayFailure.Violates<S, E>(var properties, var last) -> {
         var behaviour =
@@ -50,15 +52,14 @@ record ReplayReport<S, E>(SpecComparison<S, E> comparison) {
       case ReplayFailure.ViolatesOwn<S, E>(var property, var _) -> {
         var headline =
             "%s, %s does not hold in the class".formatted(MismatchLine.after(calls), property);
-        yield new AssertionError(text(headline, MismatchStory.steps(start, calls), path, origin));
+        yield error(headline, MismatchStory.steps(start, calls), path, origin, /* thrown= */ null);
       }
       case ReplayFailure.Throws<S, E>(var exception) -> {
         var headline =
             MismatchLine.after(calls)
                 + ", the class throws "
                 + Thrown.ofProtocol(exception).description();
-        yield new AssertionError(
-            text(headline, MismatchStory.steps(start, calls), path, origin), exception);
+        yield error(headline, MismatchStory.steps(start, calls), path, origin, exception);
       }
     };
   }
@@ -77,16 +78,22 @@ record ReplayReport<S, E>(SpecComparison<S, E> comparison) {
 
   AssertionError ofFinding(Finding<S, E> finding, String origin) {
     var mismatch = finding.mismatch();
-    var story =
-        new ArrayList<>(
-            MismatchStory.tell(mismatch, finding.start(), "class", ActionCall::toString));
+    var details = MismatchDetails.of(finding, graph.comparison.mapping, graph.spec);
+    var story = new ArrayList<>(MismatchStory.ofClass(mismatch, finding.start(), details));
     story.addAll(MismatchHints.of(mismatch, finding.unmatched()));
     var headline = MismatchLine.of(mismatch, finding.unmatched());
-    return new AssertionError(text(headline, story, finding.approach(), origin));
+    graph.comparison.notes.forEach(it -> story.add(Plain.of("Note: " + it + ".")));
+    return error(headline, story, finding.approach(), origin, /* thrown= */ null);
   }
 
-  private String text(
-      String headline, List<String> story, @Nullable Path<S, E> path, String origin) {
+  /// Returns an error whose cause is the story, or else the exception that the protocol has thrown.
+  private AssertionError error(
+      String headline,
+      List<String> story,
+      @Nullable Path<S, E> path,
+      String origin,
+      @Nullable Throwable thrown) {
+    var comparison = graph.comparison;
     var protocol = comparison.protocol;
     var name = protocol instanceof Record ? protocol.toString() : comparison.protocolName();
     var lines = new ArrayList<String>();
@@ -103,6 +110,12 @@ record ReplayReport<S, E>(SpecComparison<S, E> comparison) {
             ? ""
             : TraceFiles.save(
                 protocol, comparison.properties, path, new TraceEnd.Finite(), conclusion);
-    return (String.join("\n", lines) + "\n" + origin + "\n" + saved).stripTrailing();
+    var message = (lines.getFirst() + "\n" + (origin + "\n" + saved).strip()).strip();
+    var trace = new Diagram(String.join("\n", lines.subList(1, lines.size())));
+    var error = new AssertionError(message, thrown != null ? thrown : trace);
+    if (thrown != null) {
+      error.addSuppressed(trace);
+    }
+    return error;
   }
 }

@@ -8,9 +8,12 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.NodeSystem;
 import tern.engine.Internal;
+import tern.engine.declare.PropertyLists;
 import tern.engine.explore.Limits;
 import tern.engine.page.TraceFiles;
+import tern.engine.report.Diagram;
 import tern.engine.report.TraceEnd;
+import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
 import tern.engine.verdict.Skips;
@@ -79,13 +82,12 @@ public final class SameGraph<S, E> {
   /// else the formula `Spec`. In each case, a record component of the protocol sets the constant of
   /// its name.
   public SameGraph<S, E> config(Path file) {
-    return withOptions(new ComparisonOptions(file, options.library(), options.names()));
+    return withOptions(options.withConfig(file));
   }
 
   /// Also looks for modules in these directories and jars.
   public SameGraph<S, E> library(Path... places) {
-    var library = Stream.concat(options.library().stream(), Stream.of(places)).toList();
-    return withOptions(new ComparisonOptions(options.config(), library, options.names()));
+    return withOptions(options.withLibrary(places));
   }
 
   /// Runs the TLC in `jar`, a `tla2tools.jar`, instead of the bundled one.
@@ -100,8 +102,9 @@ public final class SameGraph<S, E> {
         new ComparisonOptions(options.config(), options.library(), /* names= */ false));
   }
 
-  /// Maps each state to the spec's variables, given as a record or as a map from their names. The
-  /// comparison throws an [IllegalArgumentException] if two states have the same variables.
+  /// Maps each state to the spec's variables, given as a record or as a map from their names. If
+  /// two states have the same variables, [#require()] throws an [IllegalArgumentException]. A
+  /// replay accepts them, unless they are one step apart or follow the same state.
   public SameGraph<S, E> variables(Function<S, ?> variables) {
     return withMapping(new Mapping<>(variables, mapping.actions()));
   }
@@ -139,7 +142,7 @@ public final class SameGraph<S, E> {
   /// Explores the protocol and its spec, and asserts that their state graphs are equal.
   ///
   /// @throws AssertionError if the graphs differ, or the spec violates a property that its `.cfg`
-  ///   file names; the message shows the steps that lead there. Also if the result is not decided,
+  ///   file names; its cause shows the steps that lead there. Also if the result is not decided,
   ///   for example because the spec uses `RandomElement`.
   public Certificate require() {
     var comparison = comparison();
@@ -150,8 +153,7 @@ public final class SameGraph<S, E> {
     }
     return switch (result.outcome()) {
       case Outcome.Equal(var certificate) -> certificate;
-      case Outcome.Different _ ->
-          throw new AssertionError(saveAndDescribe(result, comparison.properties, sides));
+      case Outcome.Different _ -> throw failure(result, comparison.properties, sides);
       default ->
           throw new IllegalStateException(
               Text.format(
@@ -167,9 +169,9 @@ public final class SameGraph<S, E> {
   /// even in a small model. Some walks grow with the number of states. TLC keeps running for the
   /// next replay, if that has the same files and differs only in integer and boolean constants.
   ///
-  /// @throws AssertionError with a shrunk trace, if the sides differ, the protocol throws, or a
-  ///   safety property of the protocol or of the `.cfg` file is violated. Also if the result is not
-  ///   decided.
+  /// @throws AssertionError with a shrunk trace as its cause, if the sides differ, the protocol
+  ///   throws, or a safety property of the protocol or of the `.cfg` file is violated. Also if the
+  ///   result is not decided.
   /// @throws IllegalStateException if the thread is interrupted, which also stops TLC
   public Replayed replay(int states, long seed) {
     if (states < 1) {
@@ -178,8 +180,9 @@ public final class SameGraph<S, E> {
     return new SpecReplay<>(comparison(), jar()).walk(states, seed);
   }
 
-  /// Replays a stored trace of the spec for as long as the spec allows its steps, and compares each
-  /// state as [#replay(int, long)] does. A violation is no failure here, but a part of the result.
+  /// Replays a stored trace for as long as its steps are allowed, and compares each state as
+  /// [#replay(int, long)] does. The file may be a trace of the spec, or one that a failed `Check`
+  /// or `Fuzz` of the protocol has saved. A violation is no failure here, but a part of the result.
   ///
   /// @throws AssertionError if the sides differ, the protocol throws, or the result is not decided
   /// @throws tern.support.UserError if the file is no trace, or begins in no initial state of the
@@ -209,24 +212,26 @@ public final class SameGraph<S, E> {
     return runAndWarn(comparison()).outcome();
   }
 
-  /// Returns the text of a difference. If steps of the protocol lead to it, saves them, and adds a
-  /// line on how to open them.
+  /// Returns the error for a difference, whose cause has the steps. If these are steps of the
+  /// protocol, saves them, and adds a line on how to open them.
   @SuppressWarnings("unchecked") // the path is one of this protocol
-  private String saveAndDescribe(
+  private AssertionError failure(
       ComparisonResult result, List<Property<S>> properties, String sides) {
-    var text = result.text(sides);
     var path = (tern.checker.engine.Path<S, E>) result.approach();
-    if (path == null) {
-      return text;
-    }
     var advice =
-        TraceFiles.save(
-            protocol, properties, path, new TraceEnd.Finite(), result.conclusion(sides));
-    return text + ("\n" + advice).stripTrailing();
+        path == null
+            ? ""
+            : TraceFiles.save(
+                protocol, properties, path, new TraceEnd.Finite(), result.conclusion(sides));
+    var mismatch = ((Outcome.Different) result.outcome()).mismatch();
+    var headline = Plain.of(MismatchLine.of(mismatch, Unmatched.NONE));
+    return new AssertionError((headline + "\n" + advice).strip(), new Diagram(result.text(sides)));
   }
 
   SpecComparison<S, E> comparison() {
-    return new SpecComparison<>(protocol, module, options, mapping, required, skips);
+    var comparison = new SpecComparison<>(protocol, module, options, mapping, required, skips);
+    comparison.skips.requireKnown(PropertyLists.names(comparison.properties));
+    return comparison;
   }
 
   /// Runs a comparison, and prints its warnings on standard error.

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import tern.checker.engine.NodeSystem;
 import tern.engine.Internal;
 import tern.engine.explore.Limits;
+import tern.engine.text.Plain;
 import tern.engine.text.Warning;
 import tern.engine.verdict.Judgement;
 import tern.engine.verdict.Skips;
@@ -54,8 +55,8 @@ public final class SpecComparison<S, E> {
   /// The configuration, without the properties that are skipped.
   final ConfigFile config;
 
-  /// A note for each value of the `.cfg` file that a component of the protocol has replaced.
-  private final List<String> replacedValues = new ArrayList<>();
+  /// The notes on the constants that the protocol's components set, or seem meant to set.
+  final List<String> notes = new ArrayList<>();
 
   /// Reads the spec's configuration, and tests that the protocol is pure. States and events are
   /// mapped as the protocol declares.
@@ -81,10 +82,9 @@ public final class SpecComparison<S, E> {
     this.mapping = options.names() ? mapping : new Mapping<>(mapping.variables(), null);
     this.required = List.copyOf(required);
     this.properties = Stream.concat(own(protocol).stream(), required.stream()).distinct().toList();
-    var whole = Constants.config(module, options.config(), library, protocol, replacedValues::add);
+    var whole = Constants.config(module, options.config(), library, protocol, notes::add);
     ConfigFiles.requireBehaviour(whole);
-    skips.knowing(whole.checks()).requireKnown(properties.stream().map(Property::name).toList());
-    this.skips = skips;
+    this.skips = skips.knowing(whole.checks());
     this.config = whole.withoutChecks(skips::covers);
   }
 
@@ -182,9 +182,9 @@ public final class SpecComparison<S, E> {
     var modules = runs.input().library;
     var graphs = compared.outcome();
     var skipped = skips.names().stream().map(it -> it + " was skipped").toList();
-    var notes =
+    var allNotes =
         Stream.of(
-                replacedValues,
+                notes,
                 compared.notes(),
                 modules.notes(),
                 skipped,
@@ -202,7 +202,7 @@ public final class SpecComparison<S, E> {
         new ScopeFinder(protocol, module, parsed, config, compared.outline())
             .scope(
                 properties,
-                notes,
+                allNotes,
                 compared.warnings(),
                 graphs,
                 runs.tlc(),
@@ -211,14 +211,25 @@ public final class SpecComparison<S, E> {
     var finding = compared.finding();
     return new ComparisonResult(
         graphs instanceof Outcome.Equal(var it) ? new Outcome.Equal(it.with(scope)) : graphs,
-        finding == null ? null : finding.start(),
-        finding == null ? List.of() : MismatchHints.of(finding.mismatch(), finding.unmatched()),
+        finding == null || !(graphs instanceof Outcome.Different)
+            ? List.of()
+            : describe(finding, runs.tlc()),
         compared.outline().actions(),
         violation(checking.verdict()),
         failingPart(checking, runs.tlc()).orElse(null),
         scope,
         doubts,
         finding == null ? null : finding.approach());
+  }
+
+  private List<String> describe(Finding<S, E> finding, TlcJar tlc) {
+    try (var spec = new SpecEvaluator(module, config, library, tlc)) {
+      var details = MismatchDetails.of(finding, mapping, spec);
+      var hints = MismatchHints.of(finding.mismatch(), finding.unmatched()).stream().map(Plain::of);
+      return Stream.concat(
+              MismatchStory.ofClass(finding.mismatch(), finding.start(), details).stream(), hints)
+          .toList();
+    }
   }
 
   /// Returns the failing part of a violated invariant. The runs of TLC have ended, so this opens

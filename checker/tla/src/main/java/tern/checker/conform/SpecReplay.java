@@ -14,6 +14,8 @@ import tern.tla.referee.Disagreement;
 import tern.tla.referee.RefereedSpec;
 import tern.tla.tlc.TlcException;
 import tern.tla.tlc.TlcJar;
+import tern.tla.trace.SavedTraceFile;
+import tern.tla.trace.TraceReader;
 import tern.tla.wire.PropertyShape;
 
 /// Runs the two replays of [SameGraph], which compare a protocol with its spec as [Conformance]
@@ -40,11 +42,11 @@ record SpecReplay<S, E>(SpecComparison<S, E> comparison, TlcJar jar) {
   Replayed walk(ComparedGraph<S, E> graph, int states, long seed) {
     var starts = graph.starts();
     var origin = "Again: .replay(%s, %sL)".formatted(states, seed);
-    var report = new ReplayReport<>(comparison);
+    var report = new ReplayReport<>(graph);
     if (new ReplayWalks<>(graph, states, seed).findFailure(starts)) {
       var route = new RouteShrinker<>(graph, starts, states).shrunk();
       graph.confirm(route);
-      throw report.ofRoute(graph, route, origin);
+      throw report.ofRoute(route, origin);
     }
     graph.review();
     var hidden = graph.side.compareEqualStates(graph::isCompared, Limits.NONE);
@@ -58,13 +60,10 @@ record SpecReplay<S, E>(SpecComparison<S, E> comparison, TlcJar jar) {
   Replayed follow(Path trace) {
     return run(
         /* sample= */ 0,
-        graph -> {
-          var replay = new StoredReplay<>(graph, graph.starts(), trace);
-          var ending = replay.run().orElse("");
-          var violated =
-              Stream.concat(graph.violated(), replay.violatedBySteps()).distinct().sorted();
-          return new Replayed(graph.size(), graph.neverEnabled(), violated.toList(), ending);
-        });
+        graph ->
+            SavedTraceFile.looksLike(TraceReader.text(trace))
+                ? SavedReplay.run(graph, trace)
+                : new StoredReplay<>(graph, graph.starts(), trace).run());
   }
 
   private Replayed run(int sample, Function<ComparedGraph<S, E>, Replayed> job) {

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.conform.JavaGraph.Edge;
+import tern.checker.engine.Step;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Diff;
 import tern.checker.value.Value;
@@ -105,7 +106,19 @@ final class StateComparer<S, E> {
       return new Result<>(/* finding= */ null, match.shared(), edges);
     }
     var mismatch = new Mismatch.Steps(javaSide.path(at), theirs.state(), match.extra());
-    return new Result<>(findingAt(javaSide, at, mismatch, match.unmatched()), Map.of(), edges);
+    var refused =
+        edges.stream()
+            .filter(it -> match.unmatched().javaSide().contains(it.step()))
+            .filter(it -> it.step().action().equals(match.extra().getFirst().action()))
+            .map(it -> new Step<>(it.event(), graph.state(it.target())));
+    var finding =
+        new Finding<>(
+            mismatch,
+            ifSeveralStarts(javaSide.start(at)),
+            javaSide.javaPath(at),
+            match.unmatched(),
+            refused.findFirst().orElse(null));
+    return new Result<>(finding, Map.of(), edges);
   }
 
   /// Returns the finding for a state in which TLC cannot evaluate the spec.

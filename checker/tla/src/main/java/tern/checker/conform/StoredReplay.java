@@ -1,17 +1,12 @@
 package tern.checker.conform;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.checker.conform.SameGraph.Replayed;
 import tern.checker.tlc.ActionCall;
 import tern.checker.value.Value;
-import tern.engine.text.Plain;
 import tern.support.UserError;
 import tern.tla.log.PartialValue;
 import tern.tla.tlc.SpecStep;
@@ -29,13 +24,7 @@ import tern.tla.wire.ActionSignature;
 final class StoredReplay<S, E> implements ReplayTarget {
   private final ComparedGraph<S, E> graph;
   private final Trace trace;
-  private final Route<E> route;
-
-  /// The properties that a step of the trace violates.
-  private final Set<String> violatedBySteps = new HashSet<>();
-
-  /// Whether the last step has led to a state that a constraint cuts off.
-  private boolean isOutside;
+  private final FollowedRoute<S, E> followed;
 
   /// Reads a trace, and finds its initial state among `starts`.
   StoredReplay(ComparedGraph<S, E> graph, List<Integer> starts, Path file) {
@@ -47,7 +36,7 @@ final class StoredReplay<S, E> implements ReplayTarget {
             .filter(it -> first == null || fits(first, graph.value(it)))
             .findFirst()
             .orElse(starts.getFirst());
-    this.route = new Route<>(start, new ArrayList<>());
+    this.followed = new FollowedRoute<>(graph, start, trace.file());
   }
 
   /// Reads a trace. If it has states, the name of an action that the spec lacks is dropped.
@@ -66,13 +55,12 @@ final class StoredReplay<S, E> implements ReplayTarget {
         trace.file(), trace.line(), trace.head(), steps.toList(), trace.repeated(), trace.format());
   }
 
-  /// Follows the trace, and returns the reason why it was not followed to its end, if any.
+  /// Follows the trace, for as long as the spec allows its steps.
   ///
   /// @throws AssertionError if the two sides differ in one of its states
-  Optional<String> run() {
-    requireAgreement();
+  Replayed run() {
     if (!(TraceReplay.run(trace, this) instanceof TraceReplay.Divergence found)) {
-      return Optional.empty();
+      return followed.result(/* ending= */ "");
     }
     var place = trace.file() + ":" + found.line();
     var reason =
@@ -84,32 +72,13 @@ final class StoredReplay<S, E> implements ReplayTarget {
     if (found.step() == 0) {
       throw new UserError(place + ": " + reason);
     }
-    return Optional.of(
-        Plain.of(
-            "%s: neither side allows step %s, since %s".formatted(place, found.step(), reason)));
-  }
-
-  private void requireAgreement() {
-    var failure = graph.at(route.end()).failure();
-    if (failure instanceof ReplayFailure.Differs || failure instanceof ReplayFailure.Throws) {
-      var origin = "These are the first steps of " + trace.file() + ".";
-      throw new ReplayReport<>(graph.comparison).ofRoute(graph, route, origin);
-    }
-  }
-
-  /// Returns the properties that the followed steps violate, other than by a compared state.
-  Stream<String> violatedBySteps() {
-    boolean isDeadlock =
-        !isOutside
-            && graph.at(route.end()).failure() instanceof ReplayFailure.Violates<S, E> it
-            && it.properties().isEmpty();
-    return Stream.concat(
-        violatedBySteps.stream(), Stream.ofNullable(isDeadlock ? "NoDeadlock" : null));
+    return followed.result(
+        "%s: neither side allows step %s, since %s".formatted(place, found.step(), reason));
   }
 
   @Override
   public Value initial() {
-    return graph.value(route.start());
+    return graph.value(followed.route.start());
   }
 
   @Override
@@ -119,11 +88,7 @@ final class StoredReplay<S, E> implements ReplayTarget {
 
   @Override
   public List<ValuePath.Move> moves(Value state, @Nullable NamedCall call) {
-    if (isOutside) {
-      throw new UserError(
-          "%s goes beyond a constraint of the spec: use the constants of the run that wrote it"
-              .formatted(trace.file()));
-    }
+    followed.requireWithinConstraints();
     var all = graph.spec.steps(state);
     // TLC's traces have its own name of a step, which may be `Next`.
     var steps = all.stream().filter(it -> call == null || names(call, it.step().action())).toList();
@@ -172,18 +137,6 @@ final class StoredReplay<S, E> implements ReplayTarget {
 
   @Override
   public void follow(@Nullable NamedCall call, Value next) {
-    var state = graph.value(route.end());
-    if (isOutside || next.equals(state)) {
-      return;
-    }
-    var edge =
-        graph.at(route.end()).edges().stream()
-            .filter(it -> it.step().state().equals(next))
-            .findFirst();
-    isOutside = edge.isEmpty();
-    violatedBySteps.addAll(graph.violatedBy(state, next, edge.isPresent()));
-    edge.ifPresent(it -> violatedBySteps.addAll(graph.ownViolatedBy(route.end(), it)));
-    edge.ifPresent(route.edges()::add);
-    requireAgreement();
+    followed.follow(next);
   }
 }

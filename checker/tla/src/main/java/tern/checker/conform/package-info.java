@@ -8,6 +8,7 @@
 /// path to it. For a test, start with [SameGraph].
 ///
 /// [SpecReplay] makes the same comparison in the states of random walks, or of a stored trace.
+/// [Refines] asks less: that a few steps of the spec explain each step of the kernel.
 ///
 /// ## Tuples and tags
 ///

@@ -22,6 +22,7 @@ import tern.tla.child.actions.Piece;
 import tern.tla.child.actions.PieceSplitter;
 import tern.tla.child.actions.TemporalProperties;
 import tern.tla.child.explain.FailingPart;
+import tern.tla.child.explain.FalseGuards;
 import tern.tla.child.export.SpecExport;
 import tern.tla.child.tree.Evaluation;
 import tern.tla.child.tree.FaultException;
@@ -77,6 +78,8 @@ final class RequestHandler {
       case RequestKind.PREMISES -> writePremises(request, out);
       case RequestKind.EVALUATE -> evaluate(request, out);
       case RequestKind.FAILING_PART -> writeFailingPart(request, out);
+      case RequestKind.FALSE_GUARDS ->
+          FalseGuards.write(spec, readStatesAndBeginReply(request, out).getFirst(), out, encoder);
       case RequestKind.SET_CONSTANTS -> setConstants(request, out);
       case RequestKind.ROLES -> spec.writeRoles(out);
       case RequestKind.EXPORT -> export(request, out);

@@ -35,6 +35,7 @@ public final class SampledAnswers {
   private final SpecEvaluator spec;
   private final Set<String> operators = new LinkedHashSet<>();
   private final Map<StepDetail, LearntNames> names = new HashMap<>();
+  private final Set<String> actions = new HashSet<>();
   private final Set<Value> confirmed = new HashSet<>();
   private @Nullable ResolvedSpec resolved;
   private @Nullable EvaluatorAlone own;
@@ -45,6 +46,13 @@ public final class SampledAnswers {
 
   public SampledAnswers(SpecEvaluator spec) {
     this.spec = spec;
+  }
+
+  /// Returns an instance for which TLC computes everything.
+  public static SampledAnswers ofTlcAlone(SpecEvaluator spec) {
+    var answers = new SampledAnswers(spec);
+    answers.needsTlc = true;
+    return answers;
   }
 
   private static boolean isSampled(long question) {
@@ -95,6 +103,21 @@ public final class SampledAnswers {
       throw new Disagreement(state, "the choices", choices(named.get()), choices(ofTlc));
     }
     return ofTlc;
+  }
+
+  /// Returns the steps from a state, with only the names of their actions.
+  public List<Transition> transitions(Value state) {
+    stepQuestions++;
+    var steps = evaluator().flatMap(it -> it.steps(state));
+    if (steps.isEmpty()) {
+      return stepsOfTlc(state, StepDetail.NAMES).stream().map(Transition::of).toList();
+    }
+    boolean hasNewAction =
+        actions.addAll(steps.get().stream().map(it -> it.action().name()).toList());
+    if (hasNewAction || isSampled(stepQuestions)) {
+      var _ = confirm(List.of(state));
+    }
+    return steps.get();
   }
 
   private List<NamedStep> stepsOfTlc(Value state, StepDetail detail) {

@@ -291,6 +291,19 @@ public final class SpecService implements AutoCloseable {
     return new Answer<>(reply, ByteReader::readString);
   }
 
+  /// Returns the guards that disable a step in a state, those after the most true guards first.
+  /// This is [optional work][#awaitOptional].
+  @Internal
+  public List<FalseGuard> falseGuards(Value state) {
+    Answer<List<List<FalseGuard>>> asked =
+        askForEach(
+            RequestKind.FALSE_GUARDS,
+            new ByteWriter(),
+            List.of(state),
+            (in, values) -> in.readList(() -> FalseGuard.read(in, values)));
+    return awaitOptional(asked).map(List::getFirst).orElse(List.of());
+  }
+
   /// Waits for an answer as [OptionalWork]. Empty if TLC fails or hangs; a hang ends TLC.
   @Internal
   public <T> Optional<T> awaitOptional(Answer<T> asked) {

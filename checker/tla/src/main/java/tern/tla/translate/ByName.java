@@ -88,6 +88,8 @@ public final class ByName<S, E> implements Translation<S, E> {
   private enum Mode {
     /// Not total; uses [RecordLayout#standard].
     STRICT,
+    /// Not total; uses [RecordLayout#ofConstants].
+    OF_CONSTANTS,
     /// Not total; infers layouts from the spec's values.
     STRICT_INFERRING,
     /// Total; uses [RecordLayout#ofTraces].
@@ -101,7 +103,7 @@ public final class ByName<S, E> implements Translation<S, E> {
 
     /// Whether the values that TLA+ does not have are accepted.
     boolean isTotal() {
-      return this != STRICT && this != STRICT_INFERRING;
+      return this != STRICT && this != OF_CONSTANTS && this != STRICT_INFERRING;
     }
   }
 
@@ -132,6 +134,11 @@ public final class ByName<S, E> implements Translation<S, E> {
   /// objects, and so is not thread-safe.
   public static ByName<Object, Object> strictInferring() {
     return new ByName<>(Mode.STRICT_INFERRING);
+  }
+
+  /// Returns a translation for a configuration, which cannot have records: `Id("a")` is `"a"`.
+  static ByName<Object, Object> ofConstants() {
+    return new ByName<>(Mode.OF_CONSTANTS);
   }
 
   /// Returns a translation that accepts every value, and adds the layouts that it infers to
@@ -193,6 +200,7 @@ public final class ByName<S, E> implements Translation<S, E> {
     return switch (state) {
       case Record variables -> Value.record(fields(variables, samplesOfFields(states)));
       case World<?> world -> value(world, states);
+      case io.vavr.collection.Map<?, ?> variables -> state(variables.toJavaMap(), states);
       case Map<?, ?> variables
           when variables.keySet().stream().allMatch(String.class::isInstance) ->
           function(variables, states);
@@ -427,6 +435,7 @@ public final class ByName<S, E> implements Translation<S, E> {
     var layout =
         switch (mode) {
           case STRICT, OF_PREDICATES -> layouts.computeIfAbsent(type, RecordLayout::standard);
+          case OF_CONSTANTS -> layouts.computeIfAbsent(type, RecordLayout::ofConstants);
           case TOTAL -> layouts.computeIfAbsent(type, RecordLayout::ofTraces);
           case OF_DIFFS -> layouts.computeIfAbsent(type, RecordLayout::ofDiffs);
           case STRICT_INFERRING, TOTAL_INFERRING -> RecordLayout.infer(type, samples, layouts);

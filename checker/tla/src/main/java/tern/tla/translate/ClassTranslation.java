@@ -47,10 +47,13 @@ public final class ClassTranslation<S, E> implements Translation<S, E> {
 
   @Override
   public Value state(S state) {
+    return state(state, () -> samples.get().stream().map(TraceStep::state));
+  }
+
+  /// Translates a state, whose records are written as in these states of the spec.
+  public Value state(S state, SpecSamples states) {
     var variables = mapping.variables().apply(state);
-    return variables instanceof Value value
-        ? value
-        : names.state(variables, () -> samples.get().stream().map(TraceStep::state));
+    return variables instanceof Value value ? value : names.state(variables, states);
   }
 
   @Override

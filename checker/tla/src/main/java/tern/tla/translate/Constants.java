@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Fn;
 import tern.checker.value.SetOf;
@@ -36,7 +37,7 @@ public final class Constants {
   /// constant of its name, unless the file has a substitution for that.
   ///
   /// @param library further directories with modules
-  /// @param notes receives a sentence for each value of the file that is replaced
+  /// @param notes receives a sentence for each value of the file that is replaced, or nearly so
   public static ConfigFile config(
       Path module,
       @Nullable Path chosen,
@@ -75,7 +76,23 @@ public final class Constants {
           it -> hasNames && assignment.value().stream().noneMatch(token -> token.is(it.toString()));
       config = config.with(name, text(name, own.get(), isModelValue, place));
     }
+    if (protocol instanceof Record) {
+      nearMisses(config, protocol).forEach(notes);
+    }
     return config;
+  }
+
+  /// Returns a sentence for each component that would set a constant, but for its case.
+  private static Stream<String> nearMisses(ConfigFile config, Object protocol) {
+    var constants = config.assignments().stream().map(it -> it.name().text()).distinct().toList();
+    return RecordType.of(protocol.getClass()).names().stream()
+        .filter(component -> !constants.contains(component))
+        .flatMap(component ->
+            constants.stream()
+                .filter(it -> it.equalsIgnoreCase(component) && !hasComponent(protocol, it))
+                .map(it ->
+                    "the component %s sets no constant, since %s differs from it in case"
+                        .formatted(component, it)));
   }
 
   /// Adds the spec's constants that a configuration lacks, with the values of the protocol's
@@ -144,7 +161,7 @@ public final class Constants {
   /// Returns the value of a record's component; empty if `object` has no such component.
   private static Optional<Value> component(Object object, String name) {
     return hasComponent(object, name)
-        ? Optional.of(new ByName<>().value(RecordType.components((Record) object).get(name)))
+        ? Optional.of(ByName.ofConstants().value(RecordType.components((Record) object).get(name)))
         : Optional.empty();
   }
 

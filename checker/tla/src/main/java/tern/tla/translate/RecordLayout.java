@@ -67,6 +67,11 @@ record RecordLayout(Shape shape, String tagField, @Nullable String tag) {
     return asRecord(DEFAULT_TAG_FIELD, tagged ? ByName.tag(type) : null);
   }
 
+  /// Returns the layout that a class has in a configuration: its only component, if possible.
+  static RecordLayout ofConstants(Class<?> type) {
+    return layoutOfSample(type, Value.of(0)).orElseGet(() -> standard(type));
+  }
+
   /// Returns the layout that a class has in a diff: a record that implements any interface of the
   /// user's has a tag. No component can have the name `class`.
   static RecordLayout ofDiffs(Class<?> type) {

@@ -64,5 +64,9 @@ public final class RequestKind {
   /// [NameUse].
   public static final int IS_MODEL_VALUE = 20;
 
+  /// Requests the guards at which the actions fail in a state. Contains the request's number and a
+  /// list of one state.
+  public static final int FALSE_GUARDS = 21;
+
   private RequestKind() {}
 }

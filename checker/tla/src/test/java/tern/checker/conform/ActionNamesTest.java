@@ -106,7 +106,7 @@ final class ActionNamesTest {
     write("Top.cfg", "SPECIFICATION Spec INVARIANT Outside");
     var module = write("Top.tla", "---- MODULE Top ----\nVARIABLE pc\nINSTANCE Door\n====");
     var error = assertThrows(AssertionError.class, () -> SameGraph.require(new Door(), module));
-    var message = String.valueOf(error.getMessage());
+    var message = Failures.text(error);
     assertTrue(message.contains("\nDoor and Top.tla have the same state graph: 2 "), message);
     assertTrue(message.contains("1  enter(1)\n      • pc[1]: \"enter\" → \"leave\"\n"), message);
     assertTrue(message.contains("is false where pc[1] = \"leave\"\nDoor and"), message);
@@ -129,7 +129,7 @@ final class ActionNamesTest {
     var module = write("Mail.tla", MAIL);
     var swapped = new Mail(m -> new Read(3 - m));
     var error = assertThrows(AssertionError.class, () -> SameGraph.require(swapped, module));
-    var message = String.valueOf(error.getMessage());
+    var message = Failures.text(error);
     assertTrue(message.contains("Then Read(1) gives different states:\n"), message);
     assertTrue(message.contains("These steps differ only in their names."), message);
   }

@@ -153,7 +153,7 @@ final class PublishedStyleTest {
   @Tag("exhaustive")
   void aDifferenceIsReportedInTheNotationOfTheSpec() {
     var comparison = comparison(new String[] {"east", "west"}, 1);
-    var message = assertThrows(AssertionError.class, comparison::require).getMessage() + "";
+    var message = Failures.text(assertThrows(AssertionError.class, comparison::require));
     var story =
         """
            1  Load(<<"east", 1>>)

@@ -87,14 +87,14 @@ final class SpecComparisonTest {
   /// Returns the message of the failed assertion, without the line that names TLC.
   private static String failure(Count count, Path module) {
     var error = assertThrows(AssertionError.class, () -> SameGraph.require(count, module));
-    var message = error.getMessage() + "\n";
+    var message = Failures.text(error) + "\n";
     assertTrue(message.contains(VERSION + "\n"), message);
     return message.replace(VERSION + "\n", "").replaceFirst("To step through the trace.*\n", "");
   }
 
   private static String refusal(Count count, Path module) {
     var error = assertThrows(UserError.class, () -> SameGraph.require(count, module));
-    return String.valueOf(error.getMessage());
+    return Failures.text(error);
   }
 
   @Test

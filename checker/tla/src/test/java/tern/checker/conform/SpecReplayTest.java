@@ -152,7 +152,7 @@ final class SpecReplayTest {
   }
 
   private static String headline(Executable replay) {
-    return String.valueOf(assertThrows(AssertionError.class, replay).getMessage())
+    return Failures.text(assertThrows(AssertionError.class, replay))
         .lines()
         .findFirst()
         .orElseThrow();

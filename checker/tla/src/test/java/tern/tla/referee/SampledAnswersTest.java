@@ -124,6 +124,8 @@ final class SampledAnswersTest {
 
     var failure = assertThrows(AssertionError.class, () -> spec.cover(Forgetful::new, 1));
 
-    assertTrue(failure.getMessage().contains("Double: 0 in the spec, 114 in the code"), failure.getMessage());
+    assertTrue(
+        failure.getMessage().contains("Double: 0 in the spec, 114 in the code"),
+        failure.getMessage());
   }
 }

@@ -57,6 +57,19 @@ public final class FailingPart {
     }
   }
 
+  /// Describes the failing part of an action's guard.
+  static Optional<String> ofGuard(SemanticNode guard, PartScope scope) {
+    return find(guard, /* wanted= */ true, scope);
+  }
+
+  /// Describes the first set of a quantifier that is empty.
+  static Optional<String> ofEmptySet(OpApplNode quantifier, PartScope scope) {
+    return Stream.of(quantifier.getBdedQuantBounds())
+        .filter(it -> scope.value(it).size() == 0)
+        .findFirst()
+        .map(it -> describe(it, Formulas.source(it) + " # {}", scope));
+  }
+
   private static String ofAssert(Fault fault) {
     var place = fault.spots().getLast();
     var message = fault.message().replaceFirst("(?s)^.*?the second argument was:", "").strip();
@@ -130,13 +143,21 @@ public final class FailingPart {
   }
 
   private static Optional<String> inArm(OpApplNode choice, boolean wanted, PartScope scope) {
+    var arm = selectedArm(choice, scope);
+    return arm.isPresent()
+        ? inBranch(choice, arm.get(), wanted, scope)
+        : whole(choice, wanted, scope);
+  }
+
+  /// Returns the result of the first arm of a `CASE` that applies.
+  static Optional<SemanticNode> selectedArm(OpApplNode choice, PartScope scope) {
     for (var arm : choice.getArgs()) {
       var test = ((OpApplNode) arm).getArgs()[0]; // null for OTHER
       if (test == null || scope.isTrue(test)) {
-        return inBranch(choice, ((OpApplNode) arm).getArgs()[1], wanted, scope);
+        return Optional.of(((OpApplNode) arm).getArgs()[1]);
       }
     }
-    return whole(choice, wanted, scope);
+    return Optional.empty();
   }
 
   /// Follows the branch that a condition has selected, unless that is just `TRUE` or `FALSE`.
@@ -151,11 +172,16 @@ public final class FailingPart {
     if (scope.isTrue(formula) == wanted) {
       return Optional.empty();
     }
+    var source = Formulas.source(formula);
+    return Optional.of(describe(formula, wanted ? source : "~(" + source + ")", scope));
+  }
+
+  /// Returns the line for a false formula, with the values that an expression in it reads.
+  private static String describe(SemanticNode expression, String formula, PartScope scope) {
     var line = new PartLine();
-    var values = new PartValues(formula, scope);
+    var values = new PartValues(expression, scope);
     values.addNames(line);
     values.addValues(line);
-    var source = Formulas.source(formula);
-    return Optional.of(line.describe(formula, wanted ? source : "~(" + source + ")"));
+    return line.describe(expression, formula);
   }
 }

@@ -1,7 +1,9 @@
 package tern.tla.child.explain;
 
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tern.tla.child.tree.Formulas;
@@ -66,6 +68,12 @@ record PartScope(ITool tool, TLCState state, Context bound, Map<SymbolNode, Sema
         }
       }
     }
+  }
+
+  /// Returns the bindings in the body of a quantifier, for up to 10,000 choices of its names.
+  List<Context> bindings(OpApplNode quantifier) {
+    var all = tool.contexts(quantifier, bound, state, TLCState.Empty, EvalControl.Clear);
+    return Stream.generate(all::nextElement).takeWhile(Objects::nonNull).limit(10_000).toList();
   }
 
   /// Returns the value or the definition of the name that a call applies.
