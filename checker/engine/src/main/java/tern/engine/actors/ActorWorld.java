@@ -97,8 +97,14 @@ public final class ActorWorld<M> implements World<M> {
 
   @Override
   public <S> List<S> states(Class<S> type) {
-    var states = actors.roster().addresses().stream().map(it -> node(it).state());
-    return states.filter(type::isInstance).map(type::cast).toList();
+    var states = new ArrayList<S>();
+    for (var address : actors.roster().addresses()) {
+      var state = node(address).state();
+      if (type.isInstance(state)) {
+        states.add(type.cast(state));
+      }
+    }
+    return Collections.unmodifiableList(states);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package tern.engine.actors;
 
 import java.lang.reflect.Method;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -10,20 +10,36 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tern.engine.reflect.HashMixer;
 import tern.engine.reflect.PerClass;
 import tern.engine.reflect.RecordType;
 import tern.engine.report.ValueFormat;
+import tern.engine.store.CacheSlots;
+import tern.engine.store.SlowPath;
 
 /// Summarises a value for the fuzzer's coverage measurement, as the sorted list of the words in its
 /// text; numbers are omitted. Two values thus have the same summary if they differ only in their
-/// counters, or in which of their parts is in which protocol phase.
+/// counters, or in which of their parts is in which protocol phase. Thread-safe.
 ///
 /// The words are those of [ValueFormat#stored], because corpora store hashes of summaries. They are
 /// taken from the structure of records and collections, which is much faster than writing the text.
+/// A recent summary is found by the sum of its words' hashes, without sorting them.
 final class CoverageSummary {
-  private static final Pattern WORD = Pattern.compile("\\p{L}+");
-  private static final String SEPARATOR = ", ";
+  private static final int RECENT_BITS = 12;
+  private static final int PRINTED_BITS = 8;
   private static final Set<Class<?>> NUMBERS = Set.of(int.class, long.class);
+  private static final Words TRUE = Words.of("true");
+  private static final Words FALSE = Words.of("false");
+  private static final ClassValue<ClassWords> CLASS_WORDS = PerClass.of(ClassWords::of);
+
+  private final @Nullable Recent[] recent = new Recent[1 << RECENT_BITS];
+
+  /// The latest parts whose texts had to be written. A successor shares most with its parent.
+  private final @Nullable Printed[] printed = new Printed[1 << PRINTED_BITS];
+
+  private record Recent(long sum, String summary) {}
+
+  private record Printed(Object value, Words words) {}
 
   /// The words that a class contributes.
   ///
@@ -44,108 +60,98 @@ final class CoverageSummary {
     }
   }
 
-  /// The words of a text, and whether the text may have a hash code, which differs between JVMs.
-  private record Words(List<String> words, boolean hasHashCode) {
+  /// A text, with the sum of its words' hashes.
+  ///
+  /// @param hasHashCode whether the text may have a hash code, which differs between JVMs
+  private record Words(String text, long sum, boolean hasHashCode) {
+    private static final Pattern WORD = Pattern.compile("\\p{L}+");
+
     static Words of(String text) {
-      return new Words(
-          WORD.matcher(text).results().map(MatchResult::group).toList(), text.contains("@"));
+      long sum = 0;
+      long word = 0;
+      for (int i = 0; i < text.length(); i++) {
+        char c = text.charAt(i);
+        boolean mayBeLetter = Character.isLetter(c) || Character.isSurrogate(c);
+        sum += mayBeLetter ? 0 : word;
+        word = mayBeLetter ? HashMixer.mix(word, c) : 0;
+      }
+      return new Words(text, sum + word, text.contains("@"));
+    }
+
+    Stream<String> each() {
+      return WORD.matcher(text).results().map(MatchResult::group);
     }
   }
 
-  private static final ClassValue<ClassWords> CLASS_WORDS = PerClass.of(ClassWords::of);
-
-  /// The distinct words so far in sorted order, and the number of times that each has occurred.
-  private String[] words = new String[16];
-
-  private int[] counts = new int[16];
-  private int size;
-  private boolean hasHashCode;
-
-  private CoverageSummary() {}
-
   /// Returns the summary of a value, such as `[Idle, Idle, State]`.
-  static String of(Object value) {
-    var summary = new CoverageSummary();
-    summary.collect(value);
-    if (summary.hasHashCode) {
-      summary = new CoverageSummary();
-      summary.add(Words.of(StableText.withoutHashCodes(value)));
+  String of(Object value) {
+    var texts = new ArrayList<Words>(32);
+    collect(value, texts);
+    long sum = 0;
+    for (var text : texts) {
+      if (text.hasHashCode) {
+        return sorted(List.of(Words.of(StableText.withoutHashCodes(value))));
+      }
+      sum += text.sum;
     }
-    return summary.joined();
+    int slot = CacheSlots.of(sum, RECENT_BITS);
+    var known = recent[slot];
+    if (known == null || known.sum != sum) {
+      known = new Recent(sum, SlowPath.call(() -> sorted(texts)));
+      recent[slot] = known;
+    }
+    return known.summary;
+  }
+
+  private static String sorted(List<Words> texts) {
+    return texts.stream().flatMap(Words::each).sorted().toList().toString();
   }
 
   @SuppressWarnings("EnumOrdinal") // it indexes the texts of the constants
-  private void collect(@Nullable Object value) {
+  private void collect(@Nullable Object value, List<Words> texts) {
     if (value instanceof Integer || value instanceof Long) {
       return;
     }
     switch (value) {
       case Enum<?> constant ->
-          add(CLASS_WORDS.get(constant.getDeclaringClass()).names.get(constant.ordinal()));
-      case Record record -> collectRecord(record, CLASS_WORDS.get(record.getClass()));
-      case Boolean truth -> count(truth.toString());
+          texts.add(CLASS_WORDS.get(constant.getDeclaringClass()).names.get(constant.ordinal()));
+      case Record record -> collectRecord(record, CLASS_WORDS.get(record.getClass()), texts);
+      case Boolean truth -> texts.add(truth ? TRUE : FALSE);
       case Collection<?> elements -> {
         for (var element : elements) {
-          collect(element);
+          collect(element, texts);
         }
       }
       case Map<?, ?> map -> {
         for (var entry : map.entrySet()) {
-          collect(entry.getKey());
-          collect(entry.getValue());
+          collect(entry.getKey(), texts);
+          collect(entry.getValue(), texts);
         }
       }
-      case null, default -> add(Words.of(ValueFormat.stored(value)));
+      case null -> texts.add(Words.of(ValueFormat.stored(null)));
+      default -> texts.add(ofText(value));
     }
   }
 
-  private void collectRecord(Record record, ClassWords ofClass) {
+  @SuppressWarnings("ReferenceEquality") // the cache recognises an object
+  private Words ofText(Object value) {
+    int slot = CacheSlots.of(System.identityHashCode(value), PRINTED_BITS);
+    var known = printed[slot];
+    if (known == null || known.value != value) {
+      known = new Printed(value, Words.of(ValueFormat.stored(value)));
+      printed[slot] = known;
+    }
+    return known.words;
+  }
+
+  private void collectRecord(Record record, ClassWords ofClass, List<Words> texts) {
     if (ofClass.parts == null) {
-      add(Words.of(ValueFormat.stored(record)));
+      texts.add(ofText(record));
       return;
     }
-    add(ofClass.names.getFirst());
+    texts.add(ofClass.names.getFirst());
     for (var accessor : ofClass.parts) {
-      collect(RecordType.read(accessor, record));
+      collect(RecordType.read(accessor, record), texts);
     }
-  }
-
-  private void add(Words text) {
-    hasHashCode |= text.hasHashCode;
-    for (int i = 0; i < text.words.size(); i++) {
-      count(text.words.get(i));
-    }
-  }
-
-  private void count(String word) {
-    int at = Arrays.binarySearch(words, 0, size, word);
-    if (at < 0) {
-      at = -at - 1; // the insertion point
-      insert(at, word);
-    }
-    counts[at]++;
-  }
-
-  private void insert(int at, String word) {
-    if (size == words.length) {
-      words = Arrays.copyOf(words, 2 * size);
-      counts = Arrays.copyOf(counts, 2 * size);
-    }
-    System.arraycopy(words, at, words, at + 1, size - at);
-    System.arraycopy(counts, at, counts, at + 1, size - at);
-    words[at] = word;
-    counts[at] = 0;
-    size++;
-  }
-
-  private String joined() {
-    var text = new StringBuilder(256).append('[');
-    for (int i = 0; i < size; i++) {
-      text.repeat(words[i] + SEPARATOR, counts[i]);
-    }
-    if (size > 0) {
-      text.setLength(text.length() - SEPARATOR.length());
-    }
-    return text.append(']').toString();
   }
 }

@@ -50,8 +50,8 @@ public final class StableText<E> implements StepTexts<E> {
 
   /// Returns the summaries by which the fuzzer measures its coverage of a protocol.
   public static <N, M, E> Outline<N, M, E> outline() {
-    return new Outline<>(
-        CoverageSummary::of, _ -> "", CoverageSummary::of, event -> oneLine(name(event)));
+    var summary = new CoverageSummary();
+    return new Outline<>(summary::of, _ -> "", summary::of, event -> oneLine(name(event)));
   }
 
   /// Returns an event's name. It equals [ValueFormat#stored] wherever that cannot depend on the

@@ -60,10 +60,28 @@ final class Chunk {
   /// The findings of a [Round] in this chunk's steps, or null in any other search.
   Round.@Nullable Findings findings;
 
+  /// The collected steps that are not weakly fair, or null if the steps are not to be recorded.
+  private @Nullable BitSet optional;
+
+  /// All steps, if they were to be recorded and the protocol has not thrown.
+  RecordedSteps.@Nullable OfChunk recorded;
+
   Chunk(int sequence, int from, int count) {
     this.sequence = sequence;
     this.from = from;
     this.ends = new int[count];
+  }
+
+  /// Makes this chunk of a state machine keep all its steps in [#recorded].
+  void recordSteps() {
+    optional = new BitSet();
+  }
+
+  /// Notes that the step that is counted next is not weakly fair.
+  void markOptional() {
+    if (optional != null) {
+      optional.set(collected);
+    }
   }
 
   /// Returns the number of states assigned to this chunk.
@@ -102,6 +120,9 @@ final class Chunk {
   /// in `recent`, the worker's cache of recently seen states. Those are already in this chunk, or
   /// in a chunk that is merged into the graph before this one.
   void addSuccessors(Successors successors, RecentRoots recent) {
+    if (optional != null && caught.isEmpty()) {
+      recorded = successors.asRecorded(Arrays.copyOf(ends, expanded), optional);
+    }
     successorRoots = new long[collected];
     successorNotes = new long[collected];
     int kept = 0;

@@ -24,6 +24,9 @@ public final class Cursor<S, E> {
   private final StateGraph<S, E> graph;
   private int stateNumber;
 
+  /// Whether the last steps came from the [RecordedSteps], and not from the expander.
+  private boolean wereRecorded;
+
   /// A callback for the steps of a state.
   @FunctionalInterface
   public interface StepVisitor {
@@ -53,8 +56,14 @@ public final class Cursor<S, E> {
 
   /// Calls `visitor` with each step from the current state.
   public void forEachStep(StepVisitor visitor) {
-    expander.forEachStep((event, fair, next, changed) ->
-        visitor.step(event, fair, graph.successor(stateNumber, expander.root(next, changed))));
+    RecordedSteps.Visitor byRoot =
+        (event, fair, root) -> visitor.step(event, fair, graph.successor(stateNumber, root));
+    wereRecorded =
+        graph.recordedSteps != null && graph.recordedSteps.forEachStep(stateNumber, byRoot);
+    if (!wereRecorded) {
+      expander.forEachStep(
+          (event, fair, next, changed) -> byRoot.step(event, fair, expander.root(next, changed)));
+    }
   }
 
   /// Whether the current state is quiescent: no node has work in progress and no message is in
@@ -85,12 +94,12 @@ public final class Cursor<S, E> {
 
   /// Returns the name of the fatal failure that the last [#forEachStep] has found, or null.
   public @Nullable String failure() {
-    return expander.failure();
+    return wereRecorded ? null : expander.failure();
   }
 
   /// Whether the last [#forEachStep] has found its state to be outside the bound.
   public boolean isOutside() {
-    return expander.isOutside();
+    return !wereRecorded && expander.isOutside();
   }
 
   /// Returns the node that takes the step that a [StepVisitor] is visiting. Outside a call of
@@ -102,7 +111,7 @@ public final class Cursor<S, E> {
   /// Whether the last [#forEachStep] has left some steps unknown, because the protocol has thrown,
   /// or because the state is outside the bound.
   public boolean lacksSteps() {
-    return expander.isOutside() || !expander.thrown().isEmpty();
+    return !wereRecorded && (expander.isOutside() || !expander.thrown().isEmpty());
   }
 
   /// Returns the current state.

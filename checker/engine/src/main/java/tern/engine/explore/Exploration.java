@@ -173,6 +173,9 @@ final class Exploration<S, N, M, E> {
           int count = Math.clamp(available / (2 * threads), 1, MAX_CHUNK_STATES);
           var chunk = new Chunk(nextSequence++, nextState, count);
           nextState += count;
+          if (graph.recordedSteps != null) {
+            chunk.recordSteps();
+          }
           return chunk;
         }
         if (available == 0 && nextSequence == nextToMerge) {

@@ -48,7 +48,8 @@ public final class Explorer {
     return new Explorer(threads, onException, conditions, laterPredicates);
   }
 
-  /// Returns an explorer whose graphs are also exact for these predicates on their states.
+  /// Returns an explorer whose graphs are also exact for these predicates of liveness. The graph of
+  /// a state machine then keeps its steps while they fit into memory.
   public Explorer exactFor(List<? extends Predicate<?>> predicates) {
     return new Explorer(threads, onException, earlyStop, predicates);
   }
@@ -224,6 +225,12 @@ public final class Explorer {
     var graph =
         new Watchdog(task.limits().time())
             .call(() -> new StateGraph<>(cache, evaluator, task.questions()));
+    if (!laterPredicates.isEmpty()
+        && cache.isMachine()
+        && cache.numbered == null
+        && cache.renamings == null) {
+      graph.recordedSteps = new RecordedSteps();
+    }
     var checkpoints = task.checkpoints();
     boolean done = false;
     try {

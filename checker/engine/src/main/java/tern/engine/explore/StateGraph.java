@@ -30,7 +30,7 @@ import tern.engine.text.Warning;
 import tern.engine.usercode.HangException;
 
 /// The result of an exploration: the states found, numbered from 0 in breadth-first order, each
-/// with its parent. Steps are not stored; they are recomputed on demand.
+/// with its parent. Steps are recomputed on demand, unless they are [RecordedSteps].
 ///
 /// If a limit stopped the exploration, [#complete] is false, and only the first [#expanded] states
 /// have been checked and expanded.
@@ -57,6 +57,10 @@ public final class StateGraph<S, E> {
   private final ExplorationTotals totals;
   private final SleepSets sleepSets = new SleepSets();
   private final Map<String, Caught> caught = new LinkedHashMap<>();
+
+  /// The steps of a state machine, if a [Cursor] is going to follow them, or else null.
+  @Nullable RecordedSteps recordedSteps;
+
   private int size;
   private int resumed;
   private int outside;
@@ -207,6 +211,9 @@ public final class StateGraph<S, E> {
   /// Adds a chunk's step counts, property results and failures to the totals.
   void addCounts(Chunk chunk) {
     totals.add(chunk);
+    if (recordedSteps != null && chunk.recorded != null) {
+      recordedSteps.add(chunk.from, chunk.recorded);
+    }
     outside += chunk.outside;
     chunk.caught.forEach(caught::putIfAbsent);
     if (cache.round != null && chunk.findings != null) {

@@ -1,6 +1,7 @@
 package tern.engine.explore;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import tern.engine.store.PairBatch;
 import tern.engine.store.PairCache;
 import tern.engine.store.PairTable;
@@ -110,6 +111,13 @@ final class Successors {
   /// Returns the [note][#add] of the successor at `index`.
   long note(int index) {
     return notes[index];
+  }
+
+  /// Returns a copy of a state machine's successors, with their events.
+  RecordedSteps.OfChunk asRecorded(int[] ends, BitSet optional) {
+    var events = new int[size];
+    Arrays.setAll(events, step -> (int) notes[step]);
+    return new RecordedSteps.OfChunk(ends, Arrays.copyOf(roots, size), events, optional);
   }
 
   long root(int index) {

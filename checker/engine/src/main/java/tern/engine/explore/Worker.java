@@ -188,6 +188,9 @@ final class Worker<S, N, M, E> {
     @Override
     public void step(int event, boolean fair, int[] next, long changed) {
       checkStep(next);
+      if (!fair) {
+        chunk.markOptional();
+      }
       chunk.countStep(event);
       if (cache.renamings == null) {
         // The graph keeps the event of a state machine's step, and the sleep set of any other.

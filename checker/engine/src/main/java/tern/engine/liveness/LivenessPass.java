@@ -5,8 +5,8 @@ import java.util.function.IntPredicate;
 import tern.engine.explore.Cursor;
 import tern.engine.explore.StateGraph;
 
-/// A single pass over a state graph that performs the liveness check. It recomputes the steps of
-/// each state once, or twice if the state's strongly connected component contains other states.
+/// A single pass over a state graph that performs the liveness check. It follows the steps of each
+/// state once, or twice if the state's strongly connected component contains other states.
 final class LivenessPass<S, E>
     implements StronglyConnectedComponents.Graph, StronglyConnectedComponents.Listener {
   private static final int ASK_EVERY = 1 << 12;

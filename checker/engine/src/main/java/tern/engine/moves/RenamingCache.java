@@ -28,8 +28,8 @@ public final class RenamingCache<T> {
 
   /// The caches of one place.
   ///
-  /// @param renamed the id of a renamed value, by the ids of the renaming and the value, unless
-  ///   [Known] has it
+  /// @param renamed the id of a renamed value, by the [key][#key] of the renaming and the id of the
+  ///   value, unless [Known] has it
   /// @param order the result of a channel's comparison, by the ids of two messages; see
   ///   [#compareMessages]
   private record Place<T>(PagedArray<Known<T>> known, PairMemo renamed, PairMemo order) {}
@@ -37,9 +37,10 @@ public final class RenamingCache<T> {
   /// A value's summary and images. A search needs both together, and so misses the processor's
   /// cache only once.
   ///
-  /// @param images the value's id under each of the first few renamings, or [#NO_IMAGE]
+  /// @param images the value's id under each trial renaming, or [#NO_IMAGE]
+  /// @param nodes the nodes that the value refers to, and the node that holds it
   @SuppressWarnings("ArrayRecordComponent") // instances are never compared
-  private record Known<T>(T summary, int[] images) {}
+  private record Known<T>(T summary, int[] images, int[] nodes) {}
 
   /// A permutation of the places: `targets` has the new place of each.
   @SuppressWarnings("ArrayRecordComponent") // equals compares the contents
@@ -62,6 +63,9 @@ public final class RenamingCache<T> {
         Stream.generate(() -> new Place<T>(new PagedArray<>(), new PairMemo(), new PairMemo()))
             .limit(cache.tree.places)
             .toList();
+    symmetry
+        .trials()
+        .forEach(it -> renamings.intern(new Renaming(it))); // their ids are their indices
   }
 
   /// Returns the vector of a state's representative, whose inner cells are yet to be computed.
@@ -85,15 +89,21 @@ public final class RenamingCache<T> {
   }
 
   private Known<T> summarise(int place, int id) {
-    var summary = symmetry.summary(place, cache.ids.valueAt(place, id));
-    var images = new int[symmetry.trials().size() + 1];
+    var value = cache.ids.valueAt(place, id);
+    var summary = symmetry.summary(place, value);
+    var images = new int[symmetry.trials().size()];
     Arrays.fill(images, NO_IMAGE);
-    return new Known<>(summary, images);
+    var nodes = symmetry.nodesIn(value);
+    if (place < cache.nodeCount()) {
+      nodes.set(place);
+    }
+    return new Known<>(summary, images, nodes.stream().toArray());
   }
 
   /// Returns the vector of a renamed state.
   public int[] rename(int[] cells, int[] targets) {
-    return renameStates(cells, /* states= */ 1, targets, cell -> true);
+    int renaming = renamings.intern(new Renaming(targets));
+    return renameStates(cells, /* states= */ 1, renaming, targets, cell -> true);
   }
 
   /// Returns the id of a renamed value.
@@ -102,12 +112,15 @@ public final class RenamingCache<T> {
   }
 
   private int image(int place, int id, int renaming, int[] targets) {
-    int[] images = known(place, id).images;
+    var known = known(place, id);
+    int[] images = known.images;
     if (renaming >= images.length) {
-      return places
-          .get(place)
-          .renamed
-          .get(renaming, id, () -> renameValue(place, id, renaming, targets));
+      var memo = places.get(place).renamed;
+      int key = key(known.nodes, renaming, targets);
+      int image = memo.find(key, id);
+      return image != PairMemo.UNKNOWN
+          ? image
+          : SlowPath.call(() -> memo.get(key, id, () -> renameValue(place, id, renaming, targets)));
     }
     int image = images[renaming];
     if (image == NO_IMAGE) {
@@ -117,10 +130,20 @@ public final class RenamingCache<T> {
     return image;
   }
 
+  /// Returns a number that renamings share if they agree on some nodes. If there are too many of
+  /// those, each renaming has its own, which is negative.
+  private int key(int[] nodes, int renaming, int[] targets) {
+    long key = 0;
+    for (int i = 0; i < nodes.length && key <= Integer.MAX_VALUE; i++) {
+      key = key * cache.nodeCount() + targets[nodes[i]];
+    }
+    return key <= Integer.MAX_VALUE ? (int) key : ~renaming;
+  }
+
   /// Renames the given number of states, whose vectors follow each other in `cells`. The cells that
   /// are not `wanted` stay as they are.
-  private int[] renameStates(int[] cells, int states, int[] targets, IntPredicate wanted) {
-    int renaming = renamings.intern(new Renaming(targets));
+  private int[] renameStates(
+      int[] cells, int states, int renaming, int[] targets, IntPredicate wanted) {
     int[] result = cells.clone();
     for (int first = 0; first < states * targets.length; first += targets.length) {
       for (int place = 0; place < cache.ids.budgetPlace(); place++) {
@@ -168,9 +191,10 @@ public final class RenamingCache<T> {
     var outcome = CurrentViolations.outcome(() -> test.test(cells));
     Predicate<int[]> differs =
         it -> !outcome.equals(CurrentViolations.outcome(() -> test.test(it)));
-    for (int[] renaming : symmetry.trials()) {
-      if (differs.test(renameStates(cells, states, renaming, read))) {
-        int[] other = renameStates(cells, states, renaming, cell -> true);
+    for (int trial = 0; trial < symmetry.trials().size(); trial++) {
+      int[] targets = symmetry.trials().get(trial);
+      if (differs.test(renameStates(cells, states, trial, targets, read))) {
+        int[] other = renameStates(cells, states, trial, targets, cell -> true);
         if (differs.test(other)) {
           throw symmetry.broken(
               name + " has different values", cache.state(cells), cache.state(other));

@@ -1,6 +1,7 @@
 package tern.engine.reduce;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import tern.checker.engine.InvalidProtocolException;
 import tern.checker.engine.Link;
 import tern.engine.actors.ActorNodes;
 import tern.engine.actors.ActorWorld;
+import tern.engine.store.SlowPath;
 import tern.engine.system.Channels;
 import tern.engine.system.Mistakes;
 import tern.engine.system.NodeSymmetry;
@@ -211,14 +213,19 @@ final class ActorSymmetry<M> implements NodeSymmetry<ActorSymmetry.Summary> {
   }
 
   private Summary sum(List<Summary> parts) {
-    var sum = new Summary(new ArrayList<>(), new long[nodeCount]);
+    var shares = new long[nodeCount];
     for (var part : parts) {
-      sum.terms.addAll(part.terms);
       for (int node = 0; node < nodeCount; node++) {
-        sum.shares[node] += part.shares[node];
+        shares[node] += part.shares[node];
       }
     }
-    return sum;
+    return new Summary(terms(parts), shares);
+  }
+
+  private static List<SymmetryTerm> terms(List<Summary> parts) {
+    var terms = new ArrayList<SymmetryTerm>(2 * parts.size());
+    parts.forEach(part -> part.terms.forEach(terms::add));
+    return terms;
   }
 
   @Override
@@ -230,8 +237,10 @@ final class ActorSymmetry<M> implements NodeSymmetry<ActorSymmetry.Summary> {
         colours[node] += shares[node];
       }
     }
-    boolean hasTie = refinement.hasTie(colours);
-    return renamingByColour(hasTie ? refinement.breakTies(sum(summaries).terms, colours) : colours);
+    return renamingByColour(
+        refinement.hasTie(colours)
+            ? SlowPath.call(() -> refinement.breakTies(terms(summaries), colours))
+            : colours);
   }
 
   /// Returns the renaming that sorts each group by colour. Each inbox moves with its actor.
@@ -241,6 +250,19 @@ final class ActorSymmetry<M> implements NodeSymmetry<ActorSymmetry.Summary> {
       targets[nodeCount + actor] = nodeCount + targets[actor];
     }
     return targets;
+  }
+
+  @Override
+  public BitSet nodesIn(Object value) {
+    var nodes = new BitSet();
+    var _ =
+        AddressRenaming.rename(
+            value,
+            it -> {
+              nodes.set(it.node());
+              return it;
+            });
+    return nodes;
   }
 
   @Override

@@ -30,6 +30,7 @@ import tern.engine.reflect.ComparedFields;
 import tern.engine.reflect.PerClass;
 import tern.engine.reflect.RecordType;
 import tern.engine.reflect.ValueType;
+import tern.engine.store.SlowPath;
 import tern.engine.system.Mistakes;
 import tern.harness.Address;
 
@@ -42,6 +43,12 @@ final class AddressRenaming {
           Stream.of(type.getDeclaredFields())
               .filter(it -> !Modifier.isStatic(it.getModifiers()))
               .anyMatch(it -> it.getGenericType().getTypeName().contains(Address.class.getName())));
+
+  private static final Set<String> GUAVA =
+      Set.of(
+          "com.google.common.collect.ImmutableSet",
+          "com.google.common.collect.ImmutableList",
+          "com.google.common.collect.ImmutableMap");
 
   // Arbitrary numbers that tell the terms of different types apart.
   private static final int NULL = 0;
@@ -86,7 +93,9 @@ final class AddressRenaming {
   }
 
   private static List<SymmetryTerm> terms(Collection<?> values) {
-    return values.stream().map(AddressRenaming::term).toList();
+    var terms = new ArrayList<SymmetryTerm>(values.size());
+    values.forEach(it -> terms.add(SlowPath.call(() -> term(it))));
+    return terms;
   }
 
   /// Returns a value with each address replaced, or the value itself if that changes nothing.
@@ -132,7 +141,7 @@ final class AddressRenaming {
     var renamed = new ArrayList<Object>(parts.size());
     boolean changed = false;
     for (var part : parts) {
-      renamed.add(rename(part, renaming));
+      renamed.add(SlowPath.call(() -> rename(part, renaming)));
       changed |= renamed.getLast() != part;
     }
     return changed ? build.apply(renamed) : whole;
@@ -153,7 +162,7 @@ final class AddressRenaming {
   /// Returns a rebuilt collection or map as one of Guava's, if the original was an immutable one.
   private static Object asGuava(Object original, Object rebuilt) {
     for (Class<?> type = original.getClass(); type != null; type = type.getSuperclass()) {
-      if (type.getName().matches("com\\.google\\.common\\.collect\\.Immutable(Set|List|Map)")) {
+      if (GUAVA.contains(type.getName())) {
         try {
           var parameter = rebuilt instanceof Map ? Map.class : Collection.class;
           return type.getMethod("copyOf", parameter).invoke(null, rebuilt);

@@ -165,7 +165,7 @@ final class ColourRefinement {
           }
           tied.clear();
         }
-        if (tied.stream().noneMatch(it -> canSwap(terms, it, node))) {
+        if (!canSwapWithAny(terms, tied, node)) {
           tied.add(node);
         }
       }
@@ -189,5 +189,14 @@ final class ColourRefinement {
     swapped[a] = names[b];
     swapped[b] = names[a];
     return difference(terms, (1L << a) | (1L << b), names, swapped) == 0;
+  }
+
+  private boolean canSwapWithAny(List<SymmetryTerm> terms, List<Integer> others, int node) {
+    for (int other : others) {
+      if (canSwap(terms, other, node)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

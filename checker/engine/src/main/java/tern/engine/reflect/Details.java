@@ -100,7 +100,9 @@ public final class Details {
   /// Whether two values are equal, and are not distinguishable.
   @SuppressWarnings("ReferenceEquality") // a shortcut
   public static boolean areSame(Object a, Object b) {
-    return a == b || haveSameComponents(a, b) || (areEqual(a, b) && of(a).equals(of(b)));
+    return a == b
+        || (a.equals(b)
+            && (haveSameComponents(a, b) || (a.hashCode() == b.hashCode() && of(a).equals(of(b)))));
   }
 
   /// Whether two records consist of the very same objects, as after a step that changes nothing.

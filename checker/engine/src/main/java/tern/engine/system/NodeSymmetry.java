@@ -1,5 +1,6 @@
 package tern.engine.system;
 
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.InvalidProtocolException;
@@ -17,6 +18,9 @@ public interface NodeSymmetry<T> {
 
   /// Renames the nodes that a node's value or a message refers to.
   <V> V rename(V value, int[] renaming);
+
+  /// Returns the nodes that a value refers to. Its renaming depends on no others.
+  BitSet nodesIn(Object value);
 
   /// Returns renamings that generate all others.
   List<int[]> generators();

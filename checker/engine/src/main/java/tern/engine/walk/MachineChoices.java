@@ -52,8 +52,8 @@ final class MachineChoices<N, E> {
     final Move<N, ?, E> move;
     Choice choice;
 
-    /// The state after the step, or null until the step is first taken.
-    MachineWalker.@Nullable Saved<N> next;
+    /// The state after the step, or null until the step is first taken, or if it is modifiable.
+    @Nullable SavedState<N> next;
 
     private final Label label;
 

@@ -12,12 +12,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
+import tern.checker.engine.Move;
 import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.checker.engine.Step;
 import tern.engine.reflect.Details;
 import tern.engine.reflect.HashMixer;
-import tern.engine.reflect.StructuralHash;
+import tern.engine.reflect.Immutability;
 import tern.engine.store.CacheSlots;
 import tern.engine.system.ChangeWatch;
 import tern.engine.system.CurrentViolations;
@@ -29,7 +30,6 @@ import tern.engine.system.Question;
 import tern.engine.system.StateMachines;
 import tern.engine.system.StepTexts;
 import tern.engine.system.Subject;
-import tern.engine.system.Unreadable;
 import tern.engine.usercode.Watchdog;
 import tern.engine.walk.MachineChoices.Option;
 
@@ -45,9 +45,6 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   /// The snapshot of a walker that has yet to choose an initial state.
   private static final Object NOT_BEGUN = new Object();
 
-  /// The details of a value that cannot be read. They differ from those of any other value.
-  private static final Object NO_DETAILS = new Object();
-
   private final Shared<S, N, M, E> shared;
   private final MachineChoices<N, E> choices;
 
@@ -62,6 +59,9 @@ public final class MachineWalker<S, N, M, E> implements Subject {
 
   /// A direct-mapped cache of visited states, which gives way when memory is short.
   private SoftReference<@Nullable Position<N, E>[]> recent = new SoftReference<>(null);
+
+  /// Whether the protocol has put a modifiable value into a step.
+  private boolean sawModifiable;
 
   /// The data that a walker shares with its forks.
   ///
@@ -83,45 +83,11 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   private record Start<N>(N value, long fingerprint, String sortKey, int listIndex) {}
 
   /// A snapshot of a walker.
-  private record Snapshot<N>(Saved<N> state, BitSet awaited) {}
-
-  /// A state. Two are equal if their values are the same.
-  ///
-  /// @param fingerprint the value's [MutationFingerprint], which shows a later change in place
-  /// @param hash the value's [StructuralHash]
-  /// @param details the value's [Details], which tell equal but distinguishable values apart
-  record Saved<N>(N value, long fingerprint, long hash, Object details) {
-    static <N> Saved<N> of(N value) {
-      try {
-        return new Saved<>(
-            value, MutationFingerprint.of(value), StructuralHash.hash(value), Details.of(value));
-      } catch (RuntimeException e) {
-        throw Unreadable.failed(value, e);
-      }
-    }
-
-    /// Returns a snapshot of a value whose `hashCode` or `equals` throws.
-    static <N> Saved<N> ofUnreadable(N value) {
-      return new Saved<>(value, MutationFingerprint.CONSTANT, /* hash= */ 0, NO_DETAILS);
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-      return other instanceof Saved<?> saved
-          && hash == saved.hash
-          && Objects.equals(value, saved.value)
-          && details.equals(saved.details);
-    }
-
-    @Override
-    public int hashCode() {
-      return Long.hashCode(hash);
-    }
-  }
+  private record Snapshot<N>(SavedState<N> state, BitSet awaited) {}
 
   /// A visited state, with its steps and its violations.
   private static final class Position<N, E> {
-    private final Saved<N> saved;
+    private final SavedState<N> saved;
     private final CurrentViolations violations = new CurrentViolations();
 
     /// The result of `violations.names()`, which is asked for after every step.
@@ -130,23 +96,17 @@ public final class MachineWalker<S, N, M, E> implements Subject {
     private List<Option<N, E>> enabled = List.of();
     private boolean failed;
 
+    /// Whether no successor has a modifiable part.
+    private boolean hasConstantSteps;
+
     /// Whether the state is within the bound, has no failure, and can no longer change.
     private boolean isEnd;
 
     /// The result of [Subject#outline], once it has been needed.
     private long outline = NOT_COMPUTED;
 
-    Position(Saved<N> saved) {
+    Position(SavedState<N> saved) {
       this.saved = saved;
-    }
-
-    /// Returns the state after a step. Only a modifiable one is read again each time.
-    Saved<N> after(int step) {
-      var option = enabled.get(step);
-      if (option.next == null || option.next.fingerprint != MutationFingerprint.CONSTANT) {
-        option.next = Saved.of(option.move.next());
-      }
-      return option.next;
     }
   }
 
@@ -243,7 +203,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
 
   @Override
   public boolean stutters(int step) {
-    return current != null && current.enabled.get(step).leadsBackTo(current.saved.value);
+    return current != null && current.enabled.get(step).leadsBackTo(current.saved.value());
   }
 
   @Override
@@ -258,65 +218,76 @@ public final class MachineWalker<S, N, M, E> implements Subject {
       value = current.enabled.get(step).move.next();
     }
     try {
-      visit(current == null ? Saved.of(value) : current.after(step));
+      if (current == null) {
+        visit(SavedState.of(value, /* isConstant= */ false));
+      } else {
+        follow(current.enabled.get(step), current.hasConstantSteps);
+      }
     } catch (Throwable e) { // from the state's hashCode or equals
       CurrentViolations.requireViolation(e);
-      current = new Position<>(Saved.ofUnreadable(value));
+      current = new Position<>(SavedState.ofUnreadable(value));
       current.violationNames = List.of(current.violations.addOfProtocol(e));
       current.failed = true;
       ofLiveness.clear();
     }
   }
 
+  /// Visits the state after a step. Only a modifiable one is read again each time.
+  private void follow(Option<N, E> option, boolean isConstant) {
+    var next = option.next != null ? option.next : SavedState.of(option.move.next(), isConstant);
+    visit(next);
+    var reached = Objects.requireNonNull(current).saved;
+    option.next = next.isConstant() && reached.isConstant() ? reached : null;
+  }
+
   /// Makes `state` the current state, and examines it unless it has been visited recently.
   @SuppressWarnings("unchecked")
-  private void visit(Saved<N> state) {
+  private void visit(SavedState<N> state) {
     var table = recent.get();
     if (table == null) {
       table = (Position<N, E>[]) new Position<?, ?>[1 << RECENT_BITS];
       recent = new SoftReference<>(table);
     }
-    int slot = CacheSlots.of(state.hash, RECENT_BITS);
+    int slot = CacheSlots.of(state.hash(), RECENT_BITS);
     var known = table[slot];
     if (known != null && known.saved.equals(state)) {
-      ChangeWatch.requireUnchanged(STATE, known.saved.value, known.saved.fingerprint);
+      ChangeWatch.requireUnchanged(STATE, known.saved.value(), known.saved.fingerprint());
       current = known;
     } else {
       current = examine(state);
       table[slot] = current;
-      shared.watch.add(STATE, state.value, state.fingerprint);
+      shared.watch.add(STATE, state.value(), state.fingerprint());
     }
     if (!shared.liveness.goals().isEmpty()) {
       ofLiveness.clear();
       awaited =
           shared.liveness.after(
               awaited,
-              () -> StateMachines.state(shared.system, state.value),
+              () -> StateMachines.state(shared.system, state.value()),
               current.isEnd,
               ofLiveness);
     }
   }
 
   /// Lists the steps from a state, and evaluates the questions on it.
-  private Position<N, E> examine(Saved<N> state) {
+  private Position<N, E> examine(SavedState<N> state) {
     var system = shared.system;
     var position = new Position<N, E>(state);
     var violations = position.violations;
     boolean outside = false;
     try {
-      var failure = system.failure(state.value);
+      var failure = system.failure(state.value());
       failure.ifPresent(violations::add);
       outside =
           !shared.bounds.isEmpty()
-              && PropertyGuard.excludes(shared.bounds, StateMachines.state(system, state.value));
+              && PropertyGuard.excludes(shared.bounds, StateMachines.state(system, state.value()));
       if (failure.isEmpty() && !outside) {
-        position.enabled =
-            choices.sorted(
-                StateMachines.moves(system, state.value, violations::recover, /* watched= */ true));
+        position.enabled = choices.sorted(moves(state, violations));
+        position.hasConstantSteps = !sawModifiable && state.isConstant();
         position.isEnd =
             !shared.liveness.goals().isEmpty()
                 && violations.names().isEmpty()
-                && position.enabled.stream().allMatch(it -> it.leadsBackTo(state.value));
+                && position.enabled.stream().allMatch(it -> it.leadsBackTo(state.value()));
       }
     } catch (Throwable e) {
       violations.addOfProtocol(e);
@@ -324,18 +295,37 @@ public final class MachineWalker<S, N, M, E> implements Subject {
     position.failed = position.enabled.isEmpty() && !violations.names().isEmpty();
     if (!shared.questions.isEmpty()) {
       boolean isDeadEnd = position.enabled.isEmpty() && !position.failed && !outside;
-      checkQuestions(state.value, isDeadEnd, violations);
+      checkQuestions(state, isDeadEnd, violations);
     }
     position.violationNames = violations.names();
     return position;
   }
 
+  /// Calls the protocol. A call that neither receives nor returns a modifiable value needs no
+  /// watch. If it returns one unexpectedly, it is repeated.
+  private List<Move<N, M, E>> moves(SavedState<N> state, CurrentViolations violations) {
+    boolean watched = sawModifiable || !state.isConstant();
+    var moves = StateMachines.moves(shared.system, state.value(), violations::recover, watched);
+    for (int i = 0; !watched && i < moves.size(); i++) {
+      var move = moves.get(i);
+      if (!Immutability.isConstant(move.event())
+          || !Immutability.isConstant(move.next(), state.value())) {
+        sawModifiable = true;
+        return moves(state, violations);
+      }
+    }
+    return moves;
+  }
+
   /// Adds the exceptions of the questions to `violations`, and then the questions that are false.
-  private void checkQuestions(N value, boolean isDeadEnd, CurrentViolations violations) {
+  @SuppressWarnings("ReferenceEquality") // most protocols return the value itself as their state
+  private void checkQuestions(
+      SavedState<N> saved, boolean isDeadEnd, CurrentViolations violations) {
     var falses = new ArrayList<String>(0);
     try {
-      var state = StateMachines.state(shared.system, value);
-      long fingerprint = MutationFingerprint.of(state);
+      var state = StateMachines.state(shared.system, saved.value());
+      long fingerprint =
+          state == saved.value() ? saved.fingerprint() : MutationFingerprint.of(state);
       for (var question : shared.questions) {
         try {
           boolean applies = isDeadEnd || question.scope() instanceof Question.OfState;
@@ -380,7 +370,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   public long outline() {
     if (current != null && current.outline == NOT_COMPUTED) {
       current.outline =
-          HashMixer.mix(0, shared.outline.node().apply(current.saved.value).hashCode());
+          HashMixer.mix(0, shared.outline.node().apply(current.saved.value()).hashCode());
     }
     return current == null ? 0 : current.outline;
   }
@@ -389,7 +379,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   @Override
   public long detail(int node) {
     int detail =
-        current == null ? 0 : shared.outline.detail().apply(current.saved.value).hashCode();
+        current == null ? 0 : shared.outline.detail().apply(current.saved.value()).hashCode();
     int emptyBudget = List.of().hashCode();
     return HashMixer.mix(HashMixer.mix(node, detail), emptyBudget);
   }
@@ -397,7 +387,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   @Override
   public Optional<Object> state() {
     return Optional.ofNullable(current)
-        .map(it -> StateMachines.state(shared.system, it.saved.value));
+        .map(it -> StateMachines.state(shared.system, it.saved.value()));
   }
 
   @Override
@@ -410,8 +400,8 @@ public final class MachineWalker<S, N, M, E> implements Subject {
   public boolean restore(Object snapshot) {
     if (snapshot instanceof Snapshot<?>(var saved, var goals)) {
       awaited = goals;
-      ChangeWatch.requireUnchanged(STATE, saved.value, saved.fingerprint);
-      visit((Saved<N>) saved);
+      ChangeWatch.requireUnchanged(STATE, saved.value(), saved.fingerprint());
+      visit((SavedState<N>) saved);
     } else {
       current = null;
     }
@@ -428,7 +418,7 @@ public final class MachineWalker<S, N, M, E> implements Subject {
     if (current == null) {
       take(schedule.isEmpty() ? firstListedStart() : require(schedule, 0));
     }
-    var initial = StateMachines.state(shared.system, Objects.requireNonNull(current).saved.value);
+    var initial = StateMachines.state(shared.system, Objects.requireNonNull(current).saved.value());
     var steps = new ArrayList<Step<S, E>>();
     boolean isUnbroken = true;
     for (int i = firstMove; i < schedule.size(); i++) {

@@ -187,7 +187,8 @@ class MachineWalkerTest {
             Map.of("a b", Set.of(new Named(1), new Named(2)), Colour.RED, new Object()))) {
       var words = Pattern.compile("\\p{L}+").matcher(StableText.withoutHashCodes(value)).results();
       assertEquals(
-          words.map(MatchResult::group).sorted().toList().toString(), CoverageSummary.of(value));
+          words.map(MatchResult::group).sorted().toList().toString(),
+          new CoverageSummary().of(value));
     }
   }
 

@@ -9,16 +9,22 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tern.checker.engine.Step;
 import tern.engine.explore.ExploreProgress;
 import tern.engine.explore.Explorer;
 import tern.engine.explore.Limits;
 import tern.engine.liveness.SmallGraph.Edge;
+import tern.harness.Check;
+import tern.harness.StateMachine;
 
 /// Tests the liveness check on the shapes that checkers often get wrong: joining paths, cycles and
 /// terminal states.
 class LivenessGraphTest {
+  private static final AtomicInteger CALLS = new AtomicInteger();
+
   private static String lasso(TerminationResult<Integer, Edge> ends) {
     return ends.lasso().map(LivenessGraphTest::text).orElse("ends");
   }
@@ -30,6 +36,25 @@ class LivenessGraphTest {
     text.append(" |");
     lasso.cycle().forEach(step -> text.append(' ').append(step.next()));
     return text.toString();
+  }
+
+  @Test
+  void theCheckFollowsTheStepsThatTheSearchHasRecorded() {
+    var counter =
+        new StateMachine<Integer, String>() {
+          @Override
+          public Integer initial() {
+            return 0;
+          }
+
+          @Override
+          public List<Step<Integer, String>> steps(Integer state) {
+            CALLS.incrementAndGet();
+            return List.of(new Step<>("Tick", (state + 1) % 10_000));
+          }
+        };
+    Check.of(counter).leadsTo("Wraps", it -> it == 1, it -> it == 0).run().requireHolds();
+    assertTrue(CALLS.get() < 15_000, CALLS + " calls");
   }
 
   // Paths that join.

@@ -159,8 +159,12 @@ record SmallGraph(
                 .toList());
   }
 
+  /// Explores the graph. For half of all graphs, the search records its steps.
   StateGraph<Integer, Edge> explore() {
-    return new Explorer(1).explore(this, List.of(), Limits.NONE, ExploreProgress.NONE);
+    List<Predicate<Integer>> goals = edges.size() % 2 == 0 ? List.of() : List.of(_ -> true);
+    return new Explorer(1)
+        .exactFor(goals)
+        .explore(this, List.of(), Limits.NONE, ExploreProgress.NONE);
   }
 
   Liveness<Integer, Edge> check() {

@@ -7,26 +7,27 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import tern.checker.engine.Strategy;
 import tern.engine.text.Text;
 import tern.examples.TwoPhaseCommit;
-import tern.examples.TwoPhaseCommit.State;
 import tern.harness.Check;
 import tern.harness.Fuzz;
-import tern.harness.Property;
 import tern.support.UserError;
 import tern.tla.tlc.TlcJar;
 import tern.tools.bench.FuzzBench.Figure;
 
 /// The benchmark of a user's state machine, the example [TwoPhaseCommit]. It compares [Check] with
-/// a plain search, and [Fuzz] with TLC's simulator. Each runs on one thread with both properties,
-/// after a warm-up. Times are the processor time of a whole process, with its garbage collector.
+/// a plain search, and [Fuzz] with plain walks and TLC's simulator. Each runs on one thread with
+/// both properties, after a warm-up. Times are the processor time of a whole process, with its
+/// garbage collector.
 final class CommitBench {
   /// The number of resource managers in the exhaustive searches.
   static final int SEARCHED = 8;
@@ -134,14 +135,19 @@ final class CommitBench {
         .sum();
   }
 
-  /// Measures the fuzzer and TLC's simulator.
+  /// Measures the fuzzer, plain walks and TLC's simulator.
   ///
   /// @param home the directory of Tern's clone
   List<Figure> fuzz(Path home, TlcJar tlc) {
     var commit = new TwoPhaseCommit(FUZZED_MANAGERS);
     var guided = measureFuzzer(commit, Strategy.GUIDED, WARM_UP_EVENTS, EVENTS);
     var uniform = measureFuzzer(commit, Strategy.UNIFORM, WARM_UP_EVENTS, EVENTS);
-    var figures = new ArrayList<>(List.of(guided, uniform, measureStepsAlone(commit)));
+    var plain = measurePlainWalks(commit, WARM_UP_EVENTS, EVENTS);
+    print.accept(
+        Text.format(
+            "Guided fuzzing takes %.1f times as long as plain random walks.",
+            guided.seconds() / plain.seconds()));
+    var figures = new ArrayList<>(List.of(guided, uniform, plain));
     var module = home.resolve("checker/examples/src/main/tla/TwoPhaseCommit.tla");
     if (!Files.isRegularFile(module)) {
       print.accept("Skipped TLC's simulator: there is no " + module);
@@ -176,15 +182,30 @@ final class CommitBench {
     return reportWalks(strategy.toString(), allCommit, timed.result.events(), timed.seconds);
   }
 
-  /// Measures the example's own `steps` on the states of guided walks. The fuzzer has to call it in
-  /// each state that it does not remember.
-  private Figure measureStepsAlone(TwoPhaseCommit commit) {
-    var states = new ArrayList<State>();
-    var noting = Property.<State>always("Noted", states::add);
-    var _ = Fuzz.of(commit).check(noting).steps(WALK_STEPS).seed(1).events(WARM_UP_EVENTS).run();
-    var _ = liveHeapBytes(); // so that the measurement does not pay for moving these states
-    var timed = Timed.of(() -> states.stream().mapToInt(it -> commit.steps(it).size()).sum());
-    return report(new Figure("two-phase commit, its steps() alone", states.size(), timed.seconds));
+  Figure measurePlainWalks(TwoPhaseCommit commit, int warmUp, int events) {
+    var _ = plainWalks(commit, warmUp);
+    var timed = Timed.of(() -> plainWalks(commit, events));
+    return reportWalks("plain walks", timed.result, events, timed.seconds);
+  }
+
+  /// Takes random walks, as one would without Tern, and returns whether one has reached the goal.
+  private static boolean plainWalks(TwoPhaseCommit commit, int events) {
+    var random = new SplittableRandom(1);
+    var properties = commit.properties();
+    var reached = new BitSet();
+    var steps = commit.steps(commit.initial());
+    for (int taken = 0, length = 0; taken < events; taken++, length++) {
+      if (steps.isEmpty() || length == WALK_STEPS) {
+        steps = commit.steps(commit.initial());
+        length = 0;
+      }
+      var state = steps.get(random.nextInt(steps.size())).next();
+      for (int i = 0; i < properties.size(); i++) {
+        reached.set(i, properties.get(i).test().test(state) || reached.get(i));
+      }
+      steps = commit.steps(state);
+    }
+    return reached.cardinality() == properties.size();
   }
 
   private Figure reportWalks(String label, boolean allCommit, long events, double seconds) {

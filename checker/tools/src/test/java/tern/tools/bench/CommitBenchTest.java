@@ -25,4 +25,13 @@ final class CommitBenchTest {
     assertEquals("two-phase commit, uniform: no commit", figure.what());
     assertEquals(1_000, figure.events());
   }
+
+  @Test
+  void plainWalksReachTheCommitOfFewManagers() {
+    var bench = new CommitBench(_ -> {});
+    var few = bench.measurePlainWalks(new TwoPhaseCommit(1), 100, 5_000);
+    var many = bench.measurePlainWalks(new TwoPhaseCommit(10), 100, 1_000);
+    assertEquals("two-phase commit, plain walks: all commit", few.what());
+    assertEquals("two-phase commit, plain walks: no commit", many.what());
+  }
 }
