@@ -3,7 +3,8 @@
  * @import {Notice, Place, Setting} from 'tern/types.js'
  */
 import { START, write } from 'tern/address.js';
-import { data, model, packedOf } from 'tern/data.js';
+import { busy } from 'tern/busy.js';
+import { data, fileName, model, packedOf } from 'tern/data.js';
 import { exerciseOf, findingOf, lessonOf, partsOf, sameRules } from 'tern/exercise.js';
 import { graphOf, unpack } from 'tern/graph.js';
 import { task } from 'tern/hint.js';
@@ -31,6 +32,8 @@ export function open(asked, notice = null) {
   if (asked.view !== 'free' && !lesson && !findingOf(asked)) return refuse(`There is no ${asked.view} “${asked.id}” on this page.`);
   if (lesson && !lesson.parts[asked.part]) return open({ ...asked, part: partsOf(lesson)[0] }, notice);
   const own = asked.model !== '';
+  const moved = own && !data.graphs.some(it => it.model === asked.model) && data.graphs.find(it => fileName(it.model) === fileName(asked.model));
+  if (moved) return open({ ...asked, model: moved.model }, notice);
   const exercise = asked.goal ? null : exerciseOf(asked);
   const setting = own ? asked : exercise ?? { ...asked, ...firstModel() };
   const packed = packedOf(setting);
@@ -73,16 +76,10 @@ export function open(asked, notice = null) {
 function fetching(setting, steps, done, failed) {
   const graph = graphOf(packedOf(setting));
   if (!graph || !gap(graph, steps)) return false;
-  busy('true');
-  extend(graph, steps).finally(() => busy(null))
+  state.fetching = true;
+  busy('Waiting for tern serve …', extend(graph, steps)).finally(() => (state.fetching = false))
     .then(done, error => failed({ text: 'Tern cannot compute the next steps.', detail: error.message }, gap(graph, steps)?.index ?? 0));
   return true;
-}
-
-/** Shows whether the page is waiting for the server, without a redraw. @param {'true' | null} value */
-function busy(value) {
-  state.fetching = value !== null;
-  document.body.ariaBusy = value;
 }
 
 /** Begins the run of a place, and returns whether all its steps are possible. @param {Place} place */
@@ -175,18 +172,27 @@ export function go(at) {
 
 /** Restarts the exercise or the free play. */
 export function restart() {
+  if (state.place.steps.length) keep();
+  startOver();
+}
+
+function startOver() {
   const { place } = state;
   const exercise = exerciseOf(place);
-  if (place.steps.length) keep();
   if (exercise && !sameRules(exercise, place)) return open({ ...START, view: place.view, id: place.id, part: place.part });
   begin(place);
   if (exercise) follow(exercise.begin);
   return arrive();
 }
 
-/** Takes the steps that a search has found. @param {string[]} steps @param {number} [loop] the number of final steps that repeat forever */
-export function walk(steps, loop = -1) {
+/**
+ * Takes the steps that a search has found.
+ * @param {string[]} steps
+ * @param {{loop?: number, anew?: boolean}} [how] the number of final steps that repeat forever, and whether they replace the run
+ */
+export function walk(steps, { loop = -1, anew = false } = {}) {
   keep();
+  if (anew) startOver();
   follow(steps);
   state.place.loop = loop;
   arrive();
@@ -217,7 +223,8 @@ export function change(other) {
   const steps = other.model ? [] : state.place.steps;
   if (state.place.steps.length) keep();
   enter({ ...state.place, ...other }, null);
-  const problem = begin(state.place) || follow(steps);
-  if (problem) state.notice = { text: `With these settings, your step ${state.place.steps.length + 1} can no longer happen. The run ends before it.`, detail: problem };
+  const reason = other.rules === undefined ? undefined : 'The rule forbids the step.';
+  const wrong = begin(state.place);
+  if (wrong || follow(steps)) state.notice = { text: `With these settings, your step ${state.place.steps.length + 1} can no longer happen. The run ends before it.`, detail: wrong || reason };
   arrive();
 }

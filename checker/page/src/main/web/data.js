@@ -25,3 +25,6 @@ export const packedOf = setting => data.graphs.find(it => !it.trace && it.model 
 
 /** Returns the constants of a setting's model, followed by the setting's overrides. @param {Setting} setting */
 export const configOf = ({ model: name, set }) => `${model(name)?.config ?? ''}\n${set}`;
+
+/** Returns the name of a protocol without the directories that its author has typed. @param {string} name */
+export const fileName = name => name.replace(/.*[/\\]/, '');

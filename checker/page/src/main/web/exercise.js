@@ -1,6 +1,6 @@
 /**
  * Looks up the current exercise, which is a part of a lesson, a finding, or the goal of a link.
- * @import {Exercise, Lesson, Part, Place, Setting} from 'tern/types.js'
+ * @import {Exercise, Lesson, Part, Place, Prose, Setting} from 'tern/types.js'
  */
 import { data } from 'tern/data.js';
 import { tight } from 'tern/words.js';
@@ -23,9 +23,19 @@ export const findingOf = place => (place.view === 'finding' ? data.findings.find
  */
 export function exerciseOf(place) {
   const { model, set, repairs, rules, goal, begin, part } = place;
-  if (goal) return { model, set, repairs, rules, goal, begin, part: 'try', steps: -1, rule: [], done: [], text: [place.task ? ['p', place.task] : ['p', 'Reach a state in which ', ['code', goal], '.']] };
+  if (goal) return { model, set, repairs, rules, goal, begin, part: 'try', steps: -1, rule: [], done: [], text: place.task ? [['p', place.task]] : wording(place) };
   const task = lessonOf(place)?.parts[part] ?? findingOf(place)?.task;
   return task ? { ...task, part } : null;
+}
+
+/** Returns a lesson's task that has this goal on the same protocol, and is no question. @param {Setting} setting @param {string} goal */
+export const taskWith = (setting, goal) => data.lessons.flatMap(it => [it.parts.try, it.parts.break]).find(it => it?.goal === goal && sameRules(it, setting));
+
+/** Puts the goal of a link into words. @param {Place} place @returns {Prose[]} */
+function wording(place) {
+  const [, property, truth] = /^(\w+) (holds|fails)$/.exec(place.goal) ?? [];
+  if (property) return [['p', truth === 'holds' ? 'Reach a state with ' : 'Reach a violation of ', ['code', property], '.']];
+  return taskWith(place, place.goal)?.text ?? [['p', 'Reach a state in which ', ['code', place.goal], '.']];
 }
 
 /** Whether two settings have the same model, constants, repairs and rules. @param {Setting} a @param {Setting} b */

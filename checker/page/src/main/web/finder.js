@@ -4,7 +4,7 @@
  * @import {Found} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';
-import { restart, walk } from 'tern/actions.js';
+import { walk } from 'tern/actions.js';
 import { data } from 'tern/data.js';
 import { currentGraph, goalChoice } from 'tern/goals.js';
 import { isSafety } from 'tern/graph.js';
@@ -42,7 +42,7 @@ export function finder() {
   <label for="situation">Find the shortest path to</label>
   ${currentGraph() ? goalChoice('situation', 'any violation') : situation()}
   <div class="row">${query.job
-    ? html`<button type="button" class="act" data-key="find" @click=${stop}>Stop</button>`
+    ? html`<button type="button" class="act" data-key="find" @click=${(/** @type {MouseEvent} */ event) => event.detail < 2 && stop()}>Stop</button>`
     : html`<button class="go" data-key="find">Find</button>${state.place.at ? html`<button type="button" class="act" data-key="here" @click=${() => find(true)}>Find from here</button>` : nothing}`}</div>
   ${query.job ? html`<p class="verdict">Trying every order of events …${query.states ? ` ${plural(query.states, 'state')}` : nothing}</p>` : nothing}
   ${note ? html`<p class="verdict">${note.text}</p>` : nothing}</form>${liveness()}`;
@@ -69,10 +69,7 @@ function nothingFound(answer, goal, here) {
 }
 
 /** Replaces the run with the counterexample to a liveness property. @param {{steps: string[], loop: number}} lasso */
-function show({ steps, loop }) {
-  restart();
-  walk(steps, loop);
-}
+const show = ({ steps, loop }) => walk(steps, { loop, anew: true });
 
 const situation = () => html`<div class="combo"><input id="situation" data-key="situation" role="combobox" aria-autocomplete="list" aria-controls="words" aria-expanded=${query.words.length > 0}
       aria-activedescendant=${query.chosen >= 0 ? `word${query.chosen}` : nothing} autocomplete="off" autocapitalize="off" spellcheck="false"
@@ -147,8 +144,7 @@ async function find(here) {
   else {
     const shortest = currentGraph() && !answer.complete ? '. A shorter path may lead through states that this page does not hold.' : ', and there is no shorter path.';
     query.note = answer.way.length ? { text: plural(answer.way.length, 'step') + shortest } : { text: 'This is already true.', here: true };
-    if (!here) restart();
-    walk(answer.way);
+    walk(answer.way, { anew: !here });
   }
 }
 

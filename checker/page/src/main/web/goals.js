@@ -1,7 +1,9 @@
 /** The goals that the page can search for in an explored graph. */
 import { html } from 'lit-html';
 import { packedOf } from 'tern/data.js';
+import { taskWith } from 'tern/exercise.js';
 import { graphOf, isSafety } from 'tern/graph.js';
+import { text } from 'tern/prose.js';
 import { state } from 'tern/state.js';
 
 /** Returns the graph of the current run, unless it is a run of Ceph's kernel or a trace. */
@@ -15,6 +17,6 @@ export function goalChoice(id, first) {
     if (isSafety(kind)) goals.set(`${name} fails`, `a violation of ${name}`);
     if (kind === 'sometimes') goals.set(`${name} holds`, `a state with ${name}`);
   }
-  for (const goal of predicates) if (!goals.has(goal)) goals.set(goal, goal);
-  return html`<select id=${id} data-key=${id}>${[...goals].map(([goal, text]) => html`<option value=${goal}>${text}</option>`)}</select>`;
+  for (const goal of predicates) if (!goals.has(goal)) goals.set(goal, taskWith(state.place, goal)?.text.map(text).join(' ') ?? goal);
+  return html`<select id=${id} data-key=${id}>${[...goals].map(([goal, words]) => html`<option value=${goal}>${words}</option>`)}</select>`;
 }

@@ -23,10 +23,9 @@ let steps = 0;
 /** @type {Element | null | undefined} */
 let followed;
 let followedHeight = 0;
-/** @type {Element | null} */
-let announced = null;
-/** @type {Element | null} */
-let answered = null;
+/** @type {(Element | null)[]} */
+let announced = [];
+let noticed = state.notice;
 
 function draw() {
   const key = focused();
@@ -39,13 +38,13 @@ function draw() {
   steps = place.steps.length;
   fit();
   refocus(key);
-  follow();
   const hash = write(place);
   const { large } = classroom;
   if ((location.hash || '#') !== hash || history.state?.large !== large) history.replaceState({ large }, '', hash);
   announce(root);
   if (where !== shown) arrived(place.view === 'lesson' && shown.startsWith(`lesson ${place.id} `));
   shown = where;
+  follow();
   const exercise = task();
   if (exercise) watch(exercise, isSolved() ? exercise.begin : soFar());
 }
@@ -102,19 +101,18 @@ function skip(event) {
   /** @type {HTMLElement | null} */ (root.querySelector('#stage') ?? root.querySelector('main h2'))?.focus();
 }
 
-/** Scrolls the history to the step shown, if the history scrolls by itself, and scrolls a new verdict or hint into view. */
+/** Scrolls the history to the step shown, if the history scrolls by itself, and scrolls a new answer, verdict, hint or notice into view. Of several, the last counts. */
 function follow() {
   const run = root.querySelector('.run');
   const row = run?.querySelector('[aria-current]');
   if (run && row && (row !== followed || run.clientHeight !== followedHeight)) run.scrollTop = offset(row, run) - Math.min(run.clientHeight * 0.7, run.clientHeight - row.clientHeight);
   followed = row;
   followedHeight = run?.clientHeight ?? 0;
-  const news = root.querySelector('.moves .hint') ?? root.querySelector('.talk :is(.verdict, .ending, .expect)');
-  if (news !== announced) news?.scrollIntoView({ block: 'nearest' });
+  const news = [root.querySelector('.find .verdict'), root.querySelector('.moves .hint') ?? root.querySelector('.talk :is(.verdict, .ending, .outcome, .expect)')];
+  news.forEach((it, i) => it !== announced[i] && it?.scrollIntoView({ block: 'nearest' }));
   announced = news;
-  const answer = root.querySelector('.find .verdict');
-  if (answer !== answered) answer?.scrollIntoView({ block: 'nearest' });
-  answered = answer;
+  if (state.notice && state.notice !== noticed) root.querySelector('.notice')?.scrollIntoView({ block: 'nearest' });
+  noticed = state.notice;
   markCutOff();
 }
 

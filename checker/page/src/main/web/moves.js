@@ -28,6 +28,7 @@ export function moves(seen) {
 /** @param {Look} seen */
 function remark(seen) {
   if (state.place.view === 'trace') return nothing;
+  if (seen.unlisted) return html`<p class="quiet">The protocol fails while it lists its steps here, so any other steps are unknown.</p>`;
   if (seen.cut) return html`<p class="quiet">The search stops here, because this state is outside the protocol’s bound.</p>`;
   if (seen.partial) return html`<p class="quiet">This is before the prepared starting point, so the page knows only some of the steps here.</p>`;
   return seen.offers.length ? nothing : html`<p class="quiet">Nothing more can happen here.</p>`;

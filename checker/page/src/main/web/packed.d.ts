@@ -39,8 +39,8 @@ export interface Action {
   chosen?: string;
   /** The acting node, or -1. */
   at: number;
-  /** A step that `throws` ends its run. */
-  kind: 'protocol' | 'world' | 'failure' | 'throws';
+  /** A step that `throws` ends its run. So does a `disputed` one, on which a class and its spec disagree. */
+  kind: 'protocol' | 'world' | 'failure' | 'throws' | 'disputed';
   /** The message that the step receives, loses or duplicates. */
   letter?: number;
   fate?: 'lost' | 'duplicated';
@@ -48,6 +48,8 @@ export interface Action {
   sets: [node: number, field: string, text: string | null][];
   removes: number[];
   adds: number[];
+  /** The changes as the terminal lists them. A start, a simulation's step and a file of Tern 2.0 have only `sets`. */
+  changes?: string[];
 }
 
 /** A property of the protocol. A liveness property may come with a counterexample from the initial state. */

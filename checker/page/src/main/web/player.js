@@ -11,6 +11,9 @@ const MILLISECONDS = 1200;
 let speed = 1;
 let timer = 0;
 
+/** The notice that was shown when the play began. A new one, such as that of a silent server, ends the play. */
+let known = state.notice;
+
 /** Returns the time between two steps, in milliseconds. */
 export const pace = () => MILLISECONDS / speed;
 
@@ -55,6 +58,8 @@ async function takeOneOf(titles) {
 
 /** Takes a step, and plans the next. The play ends if the reader has gone back or opened something else by then. @param {boolean} first */
 async function tick(first) {
+  if (!first && state.notice && state.notice !== known) return pause();
+  known = state.notice;
   const playing = timer = setTimeout(changed); // shows Pause while a search checks the step
   if (!state.fetching) await next(first)?.();
   if (timer !== playing) return undefined;

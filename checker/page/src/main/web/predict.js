@@ -3,7 +3,7 @@
  * @import {Exercise} from 'tern/types.js'
  */
 import { html, nothing } from 'lit-html';
-import { restart, walk } from 'tern/actions.js';
+import { walk } from 'tern/actions.js';
 import { conclusion } from 'tern/conclusion.js';
 import { finish } from 'tern/progress.js';
 import { search } from 'tern/search.js';
@@ -56,5 +56,5 @@ function verdict(exercise) {
   return html`<div class="verdict ${answer.found === yes ? 'good' : 'other'}"><p><b>${answer.found === yes ? 'Right.' : 'Wrong.'}</b>
       ${answer.found ? `This can happen, after ${plural(length, 'step')}.` : `This never happens ${exercise.begin.length ? 'from here' : 'in this model'}: ${covered(answer)}.`}
       ${answer.found === yes ? nothing : 'Choose the right answer to complete this part.'}</p>
-    ${conclusion(exercise, answer.found && tight(place.steps.join()) !== tight([...exercise.begin, ...answer.way].join()) ? html`<button type="button" class="act" data-key="way" @click=${() => { restart(); walk(answer.way); }}>Show me</button>` : nothing)}</div>`;
+    ${conclusion(exercise, answer.found && tight(place.steps.join()) !== tight([...exercise.begin, ...answer.way].join()) ? html`<button type="button" class="act" data-key="way" @click=${() => walk(answer.way, { anew: true })}>Show me</button>` : nothing)}</div>`;
 }

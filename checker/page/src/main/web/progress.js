@@ -3,7 +3,7 @@
  * another.
  * @import {Part} from 'tern/types.js'
  */
-import { data } from 'tern/data.js';
+import { data, fileName } from 'tern/data.js';
 import { changed } from 'tern/state.js';
 
 /** @type {Set<string>} This tab's marks, in case the browser denies storage to a local file. */
@@ -18,15 +18,19 @@ function stored(use) {
   }
 }
 
-/** Returns the name of a task's entry. Lessons of one's own may share their names, so theirs also has the task. @param {string} id @param {string} part */
-function entry(id, part) {
+/**
+ * Returns the name of a task's entry. Lessons of one's own may share their names, so theirs also has the task.
+ * @param {string} id @param {string} part
+ * @param {(model: string) => string} named the marks of Tern 2.0 have a protocol's whole path
+ */
+function entry(id, part, named = fileName) {
   const lesson = data.title ? data.lessons.find(it => it.id === id) : undefined;
   const task = lesson?.parts[/** @type {Part} */ (part)];
-  return `tern.mark ${JSON.stringify([data.title, id, part, task && [lesson.title, task.model, task.set, task.repairs, task.rules, task.begin, task.goal]])}`;
+  return `tern.mark ${JSON.stringify([data.title, id, part, task && [lesson.title, named(task.model), task.set, task.repairs, task.rules, task.begin, task.goal]])}`;
 }
 
 /** @param {string} id @param {string} part */
-export const isDone = (id, part) => own.has(entry(id, part)) || Boolean(stored(it => it.getItem(entry(id, part))));
+export const isDone = (id, part) => own.has(entry(id, part)) || Boolean(stored(it => it.getItem(entry(id, part)) ?? it.getItem(entry(id, part, String))));
 
 /** @param {string} id @param {string} part */
 export function finish(id, part) {

@@ -70,6 +70,7 @@ export const prose = all => all.map(it => {
     case 'strong': return html`<strong>${prose(children)}</strong>`;
     case 'ul': return html`<ul class="list">${prose(children)}</ul>`;
     case 'ol': return html`<ol class="list">${prose(children)}</ol>`;
+    case 'olFrom': return html`<ol class="list" start=${children[0]}>${prose(children.slice(1))}</ol>`;
     case 'li': return html`<li>${prose(children)}</li>`;
     case 'quote': return html`<blockquote>${prose(children)}</blockquote>`;
     case 'h': return html`<h3>${prose(children)}</h3>`;
@@ -78,5 +79,5 @@ export const prose = all => all.map(it => {
   }
 });
 
-/** @param {Prose} it @returns {string} */
-const text = it => (typeof it === 'string' ? it : it.slice(1).map(text).join(''));
+/** Returns Markdown without its markup. @param {Prose} it @returns {string} */
+export const text = it => (typeof it === 'string' ? it : it.slice(1).map(text).join(''));

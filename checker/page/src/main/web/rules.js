@@ -24,7 +24,7 @@ const fold = name => (/** @type {Event} */ event) => {
 /** @param {Look} seen */
 export function rules(seen) {
   const broken = Boolean(seen.ending);
-  return html`<details class="rules" .open=${open.rules} @toggle=${fold('rules')}><summary>Properties (${broken ? 'violated' : 'all hold'}) and waits</summary>
+  return html`<details class="rules" .open=${open.rules} @toggle=${fold('rules')}><summary>Properties (${broken ? 'violated' : 'none violated in this state'}) and waits</summary>
     ${open.rules ? inside(seen) : nothing}</details>`;
 }
 

@@ -7,10 +7,14 @@ import { data } from 'tern/data.js';
 import { factsOf, inflate, stepOf, stepsOf } from 'tern/graph.js';
 import { tight } from 'tern/words.js';
 
+/** The time limit of a request. The server waits for other requests for 20 seconds, and then works for 10. */
+const SECONDS = 60;
+
 /** Returns the server's answer, or throws an error with the reason why there is none. @param {string} path @param {object} request */
 async function post(path, request) {
-  const response = await fetch(path, { method: 'POST', body: JSON.stringify(request) }).catch(() => {
-    throw new Error('The server does not answer. Start tern serve again, and open its new address.');
+  const response = await fetch(path, { method: 'POST', body: JSON.stringify(request), signal: AbortSignal.timeout(SECONDS * 1000) }).catch(error => {
+    throw new Error(error.name === 'TimeoutError' ? `The server has not answered within ${SECONDS} seconds. If tern serve is suspended, let it go on, and try again.`
+      : 'The server does not answer. Start tern serve again, and open its new address.');
   });
   if (response.status === 403) throw new Error('Another server answers at this address now, and may run other code. Open the address that it has printed.');
   const answer = response.ok ? await response.json() : { problem: await response.text() };

@@ -11,6 +11,7 @@ import { isEndingShown } from 'tern/step.js';
 import { isConstant } from 'tern/term.js';
 import { server, writers } from 'tern/tree.js';
 import { value } from 'tern/value.js';
+import { cutOff } from 'tern/words.js';
 
 /** @param {Look} seen */
 export const stage = seen => html`<div class="state">${isCeph() ? writers(seen) : html`<div class="global">${properties(seen)}
@@ -47,6 +48,6 @@ function fields(node, old) {
   const badges = node.fields.filter(([, text]) => isConstant(text));
   return html`<dl class="fields">${node.fields.map(([name, text]) => {
     const isNew = old && before.get(name) !== text;
-    return html`<div class=${isNew ? 'new' : ''} title=${isNew && before.has(name) ? `Before this step: ${before.get(name)}` : nothing}><dt class=${badges.length === 1 && badges[0][0] === name ? 'unseen' : ''}>${name}</dt><dd>${value(text)}${change(isNew)}</dd></div>`;
+    return html`<div class=${isNew ? 'new' : ''} title=${isNew && before.has(name) ? cutOff(`Before this step: ${before.get(name)}`, 300) : nothing}><dt class=${badges.length === 1 && badges[0][0] === name ? 'unseen' : ''}>${name}</dt><dd>${value(text)}${change(isNew)}</dd></div>`;
   })}</dl>`;
 }

@@ -22,7 +22,7 @@ export function start() {
       <p>You decide what happens next: which node acts, which message arrives, and what fails. A search through every order of events checks your predictions, and gives hints.</p>
       ${title ? nothing : html`<p>The course leads from textbook protocols to a model of Ceph, a distributed file system, and ends with a crash that real Ceph has, too.</p>`}
       ${open ? html`<p class="row"><a class="go big" data-key="begin" href=${linkTo(open, partsOf(open).find(part => !isDone(open.id, part)))}>${lessons.some(done) ? 'Continue' : 'Start'}: ${open.title}</a></p>`
-        : findings.length ? html`<p class="row"><a class="go big" href="#finding=${findings[0].id}">Continue: the exercises</a></p>` : nothing}</div>
+        : findings.length ? html`<p class="row"><a class="go big" href="#finding=${(findings.find(it => !isDone(it.id, 'break')) ?? findings[0]).id}">Continue: the exercises</a></p>` : nothing}</div>
       ${title ? nothing : crossing()}</section>
     ${list('From the textbook', lessons.filter(isTextbook))}
     ${list(title ? 'The lessons' : 'A real system: how Ceph’s servers hand over a directory', lessons.filter(l => !isTextbook(l)))}

@@ -12,7 +12,7 @@ import { line } from 'tern/prose.js';
 import { isCeph } from 'tern/run.js';
 import { isSolved, state } from 'tern/state.js';
 import { call } from 'tern/value.js';
-import { capital, node } from 'tern/words.js';
+import { capital, cutOff, node } from 'tern/words.js';
 
 function forEver() {
   const { loop, steps: { length } } = state.place;
@@ -40,7 +40,7 @@ function told(scene, count) {
   const where = scene.arrival ? `from ${node(scene.arrival.from)} to ${scene.at}` : scene.at && `at ${node(scene.at)}`;
   return html`<p><span class="quiet">Step ${scene.n}${scene.n < count ? ` of ${count}` : ''}</span>${scene.n === state.trace?.failing ? html` <b class="failing">${state.seen?.ending ? 'The failing step' : 'The test fails here'}</b>` : nothing}
     ${where ? html`${line(capital(where))}: ` : nothing}${isCeph() ? line(scene.label, false) : call(scene.label)}${scene.chosen ? ` ${scene.chosen}` : nothing}
-    ${scene.fate === 'DIED' ? nothing : html`<span class="reason">${line(scene.reason ?? scene.changes.join('; '))}</span>`}</p>`;
+    ${scene.fate === 'DIED' ? nothing : html`<span class="reason">${line(scene.reason ?? cutOff(scene.changes.join('; '), 300))}</span>`}</p>`;
 }
 
 /** Renders the location of a step's action in the spec, in Tern's kernel and in Ceph. @param {Scene} scene */

@@ -14,7 +14,7 @@ import { isCeph } from 'tern/run.js';
 import { changed, isSolved, state } from 'tern/state.js';
 import { ofRun } from 'tern/statement.js';
 import { closedBy, distance, looking } from 'tern/tutor.js';
-import { call, nameOf } from 'tern/value.js';
+import { call } from 'tern/value.js';
 import { capital, node, plural, tight } from 'tern/words.js';
 
 export function task() {
@@ -63,7 +63,7 @@ function closed(exercise) {
   const before = distance(exercise, place.steps.slice(0, by - 1));
   const lost = before && 'way' in before ? before.way.length : 0;
   return html`<div class="verdict other"><p>You can no longer reach the goal from here. Step ${by} made the goal unreachable:
-      ${scene.arrival && !scene.arrival.fate ? html`${line(scene.at)} got ${nameOf(scene.label)}` : html`“${scene.label}”${scene.at ? html` at ${line(node(scene.at))}` : nothing}`}. ${isCeph() ? line(scene.reason) : nothing}
+      ${scene.arrival && !scene.arrival.fate ? html`${line(scene.at)} got ${isCeph() ? scene.label : call(scene.label)}` : html`“${scene.label}”${scene.at ? html` at ${line(node(scene.at))}` : nothing}`}. ${isCeph() ? line(scene.reason) : nothing}
       ${lost ? `Before it, ${plural(lost, 'step')} would have been enough.` : nothing}</p>
     <div class="row"><button type="button" class="go" data-key="undo" @click=${() => go(by - 1)}>Go back to before step ${by}</button></div></div>`;
 }
@@ -73,7 +73,7 @@ function solved(exercise) {
   const { place } = state;
   const taken = (state.solvedAt ?? 0) - exercise.begin.length;
   const best = distance(exercise, exercise.begin);
-  const least = best && 'way' in best ? best.way.length : undefined;
+  const least = best && 'way' in best && !best.mayBeShorter ? best.way.length : undefined;
   const compared = least === undefined ? '.' : taken > least ? `; ${least} ${least === 1 ? 'is' : 'are'} enough.` : '. There is no shorter path.';
   const remedy = exercise.rule.length ? 'the rule in force' : 'Tern’s repairs';
   const again = isCeph() && exercise.part === 'break' && (place.repairs !== 'all' || place.rules);

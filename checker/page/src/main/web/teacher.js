@@ -52,6 +52,7 @@ async function exercise(event) {
   tell('Searching for the goal …');
   const answer = await search({ ...place, situation: goal, limit: LIMIT }).answer;
   if (!answer?.found) return tell(answer?.problem ?? (answer?.complete ? 'The goal cannot be reached from here.' : 'The goal is too far away for hints. Take some steps towards it first.'));
+  if (currentGraph() && !answer.complete) return tell('This page lacks some of the steps from here, because the task begins later. Set the exercise after the prepared steps, or use tern serve.');
   if (!answer.way.length) return tell('The goal is true here already.');
   return copy(location.href.split('#')[0] + write({ ...place, view: 'free' }), `The goal is ${plural(answer.way.length, 'step')} away.`);
 }

@@ -10,9 +10,9 @@
 /** @type {Record<string, [kind: Term['kind'], end: string, key: RegExp]>} */
 const BRACKETS = { '<<': ['list', '>>', /(?!)/y], '{': ['set', '}', /(?!)/y], '[': ['map', ']', /([^,:]+): /y], '(': ['record', ')', /(\w+)=/y] };
 const OPENING = /<<|[{[]|([A-Z]\w*)\(/y;
-const ATOM = /(?:(?!, |<<|>>)[^()[\]{}])*/y;
+const ATOM = /"(?:[^"\\]|\\.)*"|(?:(?!, |<<|>>)[^()[\]{}])*/y;
 
-/** Returns the structure of a text. Strings are not quoted, so any text that does not parse is an atom. @param {string} text @returns {Term} */
+/** Returns the structure of a text. A class's strings are quoted only if they hold a separator, so any text that does not parse is an atom. @param {string} text @returns {Term} */
 export function parse(text) {
   let at = 0;
   const read = (/** @type {RegExp} */ pattern) => {

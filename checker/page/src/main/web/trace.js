@@ -6,6 +6,7 @@
 import { html } from 'lit-html';
 import { damaged, enter, go, keep, open } from 'tern/actions.js';
 import { START } from 'tern/address.js';
+import { busy } from 'tern/busy.js';
 import { data, given } from 'tern/data.js';
 import { graphOf, stepOf, stepsOf, unpack } from 'tern/graph.js';
 import { isThere } from 'tern/kernel.js';
@@ -35,13 +36,13 @@ async function openTrace(name, text) {
   if (saved && saved.version > SAVED_VERSION) return cannot('A later release of Tern has written it. Open it with that release.');
   if (saved?.isPage && !saved.packed && !(saved.given && isThere())) return cannot('It is a page of its own, or a part of one. Open it in a browser.');
   if (saved && !saved.given) {
-    if (state.place.view !== 'start') keep();
+    keep();
     return viewChain(saved.packed, id).catch(() => cannot('It is damaged or incomplete. Run its test again.'));
   }
   if (!isThere()) return cannot('This page reads only the pages and the .json files of failed tests. Give other traces to tern page.');
-  const trace = await readInBackground(name, saved?.given?.text ?? text, saved?.given?.constants);
+  const trace = await busy(`Reading ${name} …`, readInBackground(name, saved?.given?.text ?? text, saved?.given?.constants));
   if (id !== latest) return undefined;
-  if (!trace.problem && state.place.view !== 'start') keep();
+  if (!trace.problem) keep();
   return saved?.given ? showGiven(saved.given, trace, id) : show(name, trace, id);
 }
 
@@ -80,7 +81,7 @@ async function viewChain(packed, id) {
   const steps = [];
   for (let [step] = stepsOf(graph, 0); step && steps.length < graph.states.length; [step] = stepsOf(graph, step.to)) steps.push(step.action.title);
   const served = data.graphs.find(it => data.served && !it.trace);
-  const problem = served && await branch(served, graph, steps, { text: headline, more: lines }, loop).catch(error => error.message);
+  const problem = served && await branch(served, graph, steps.filter((_, i) => stepsOf(graph, i)[0].action.kind !== 'disputed'), { text: headline, more: lines }, loop).catch(error => error.message);
   if (served && !problem) return;
   dropped.set(id, () => viewChain(packed, id));
   view(id, { name: named(packed), headline, lines, failing: fails && steps.length }, new Walker(graph), steps, loop);
@@ -107,8 +108,13 @@ async function branch(served, chain, titles, ending, loop) {
   if (ending.text && !state.seen?.ending) state.notice = ending;
 }
 
-/** Returns a text for the fields and messages that an action changes, apart from budgets. @param {Graph} graph @param {Action} action */
-const effect = (graph, action) => JSON.stringify([action.sets.filter(([node]) => !graph.nodes[node].shared), action.adds.map(it => graph.letters[it])]);
+/**
+ * Returns a text for the fields and messages that an action changes, apart from budgets. A file of Tern 2.0 has only the
+ * beginning of a value, and no quotes.
+ * @param {Graph} graph @param {Action} action
+ */
+const effect = (graph, action) => JSON.stringify([action.sets.filter(([node]) => !graph.nodes[node].shared), action.adds.map(it => graph.letters[it])],
+  (_, it) => (typeof it === 'string' ? it.replaceAll('"', '').slice(0, 250) : it));
 
 /** Shows the trace of an address again. Without an id, that is the embedded one. @param {Place} place */
 export async function reopen({ id, at }) {

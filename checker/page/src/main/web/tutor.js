@@ -3,11 +3,12 @@
  * time, and caches every result.
  * @import {Exercise, Found} from 'tern/types.js'
  */
+import { packedOf } from 'tern/data.js';
 import { search } from 'tern/search.js';
 import { changed } from 'tern/state.js';
 import { tight } from 'tern/words.js';
 
-/** @typedef {{way: string[]} | {never: true} | {problem: string}} Distance */
+/** @typedef {{way: string[], mayBeShorter?: boolean} | {never: true} | {problem: string}} Distance */
 
 /** The most states that the kernel expands for a hint. */
 export const LIMIT = 20000;
@@ -91,7 +92,7 @@ function find(exercise, steps) {
   asked = { key: question, stop: job.stop, states: 0 };
   job.answer.then(answer => {
     if (asked?.key === question) asked = null;
-    if (answer) known.set(question, meaning(answer));
+    if (answer) known.set(question, meaning(exercise, answer));
     changed();
   });
 }
@@ -100,14 +101,14 @@ function find(exercise, steps) {
 export async function leadsToGoal(exercise, steps) {
   if (!distance(exercise, steps)) {
     const answer = await search({ ...exercise, steps, situation: exercise.goal, limit: LIMIT }).answer;
-    if (answer) known.set(key(exercise, steps), meaning(answer));
+    if (answer) known.set(key(exercise, steps), meaning(exercise, answer));
   }
   return 'way' in (distance(exercise, steps) ?? {});
 }
 
-/** @param {Found} answer @returns {Distance} */
-function meaning(answer) {
-  if (answer.found) return { way: answer.way };
+/** @param {Exercise} exercise @param {Found} answer @returns {Distance} */
+function meaning(exercise, answer) {
+  if (answer.found) return { way: answer.way, mayBeShorter: answer.complete === false && Boolean(packedOf(exercise)) };
   if (answer.complete) return { never: true };
   return { problem: answer.problem ?? 'The search reached its limit without finding a path from here. Go back a few steps, or start again.' };
 }

@@ -83,6 +83,8 @@ export interface Look {
   partial?: boolean;
   /** Whether the state is outside the protocol's bound. */
   cut?: boolean;
+  /** Whether an exception has kept a state machine or a spec from listing its steps. */
+  unlisted?: boolean;
 }
 
 /** Executes one run of a protocol: with Ceph's kernel, on an explored graph, or along a recorded trace. */
@@ -146,7 +148,7 @@ export interface Answers {
 /** A model, the constants that differ from it (`NAME=VALUE` on a line each), the enabled repairs, and the rules that are switched off. */
 export interface Setting { model: string; set: string; repairs: string; rules: string }
 
-/** Markdown as a tree: a text, or a tag followed by its children. A link has its address first, and a fenced block its caption last. */
+/** Markdown as a tree: a text, or a tag followed by its children. A link has its address first, `olFrom` its first number, and a fenced block its caption last. */
 export type Prose = string | Markup;
 export interface Markup extends Array<Prose> { 0: string }
 

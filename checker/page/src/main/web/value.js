@@ -6,18 +6,25 @@ import { html, nothing } from 'lit-html';
 import { line } from 'tern/prose.js';
 import { state } from 'tern/state.js';
 import { isConstant, parse } from 'tern/term.js';
+import { cutOff } from 'tern/words.js';
 
 /** The numbers of styles for badges and for cells. */
 const TONES = 4;
 const TINTS = 6;
 
+/** The length above which a value is folded, and that above which even an opened one is plain text. */
+const FOLDED = 300;
+const DRAWN = 10000;
+
 /** Renders the value of a node's field. @param {string} text */
-export const value = text => draw(parse(text));
+export const value = text => (text.length > FOLDED
+  ? html`<details class="long"><summary>${cutOff(text, FOLDED / 2)}</summary>${text.length > DRAWN ? text : draw(parse(text))}</details>` : draw(parse(text)));
 
 /** Renders a message or a step's label: its name, and then its fields. @param {string} text */
 export function call(text) {
-  const term = parse(text);
-  return term.kind === 'record' ? html`<b>${term.name}</b> <span class="arguments">${fields(term)}</span>` : html`<b>${text}</b>`;
+  const shown = cutOff(text, FOLDED);
+  const term = parse(shown);
+  return term.kind === 'record' ? html`<b>${term.name}</b> <span class="arguments">${fields(term)}</span>` : html`<b>${shown}</b>`;
 }
 
 /** Returns the name of a message without its fields. @param {string} text */

@@ -5,18 +5,23 @@
  */
 import { factsOf, stepOf, stepsOf, testOf, unknownGoal } from 'tern/graph.js';
 import { isConstant, parse } from 'tern/term.js';
+import { cutOff, plural } from 'tern/words.js';
 
 const MISHAPS = { lost: 'lose it', duplicated: 'duplicate it' };
 const BUDGETS = 'budgets left';
 
-/** The length of the longest value that the description of a step quotes. */
-const LONGEST_VALUE = 50;
+/** The length of the longest change that the description of a step quotes in full, and the most changes that it lists. */
+const LONGEST_CHANGE = 80;
+const MOST_CHANGES = 4;
 
-/** Returns a value without the names of its records' fields. @param {string} text */
-const shortened = text => (parse(text).kind === 'atom' ? text : text.replace(/(?<=\(|, )\w+=/g, ''));
+/** Shortens a step's changes for its description. The step's details have them in full. @param {string[]} changes */
+function folded(changes) {
+  const shown = changes.slice(0, MOST_CHANGES).map(it => it.replace(/(?<=\(|, )\w+=/g, '')).map(it => cutOff(it, LONGEST_CHANGE));
+  return changes.length > MOST_CHANGES ? [...shown, plural(changes.length - MOST_CHANGES, 'more change')] : shown;
+}
 
-/** Returns the changes of an action, without the removal of a field that has only been split into its entries. @param {Action} action */
-const changesOf = ({ sets }) => sets.filter(([node, field, text]) => text !== null || !sets.some(it => it[0] === node && it[1].startsWith(`${field}[`)));
+/** Returns the fields that an action sets, without the removal of a field that has only been split into its entries. @param {Action} action */
+const fieldsOf = ({ sets }) => sets.filter(([node, field, text]) => text !== null || !sets.some(it => it[0] === node && it[1].startsWith(`${field}[`)));
 
 /** The fields of each node and the messages in flight, which actions change in place. */
 class World {
@@ -123,9 +128,10 @@ export class Walker {
       shared: nodes.filter((_, i) => graph.nodes[i].shared),
       letters: world.mail.map(({ letter, sentIn, delivered }, id) => ({ ...this.letter(letter, sentIn), id, delivered })),
       offers: stepsOf(graph, state).map(({ action: { title, label, kind, fate, ...action }, to }) => (
-        { title, label, choice: choices.get(title), kind: kind === 'throws' ? 'protocol' : kind, reason: '', at: this.name(action.at), letter: world.find(action.letter), mishap: fate && MISHAPS[fate], idle: to === state })),
+        { title, label, choice: choices.get(title), kind: kind === 'throws' || kind === 'disputed' ? 'protocol' : kind, reason: '', at: this.name(action.at), letter: world.find(action.letter), mishap: fate && MISHAPS[fate], idle: to === state })),
       properties: graph.properties.slice(0, facts.properties.length).map((it, i) => ({ ...it, value: facts.properties[i] })),
       partial: facts.partial, cut: facts.cut,
+      unlisted: graph.nodes.length === 1 && stepsOf(graph, state).some(it => it.action.kind === 'throws'),
       ending: facts.violated.length ? { headline: facts.violated[0], lines: facts.violated.slice(1), violated: [], plainly: '' } : null,
     };
   }
@@ -141,15 +147,21 @@ export class Walker {
     return new Map([...events.values()].filter(it => it.length > 1).flatMap(outcomes => {
       const effects = outcomes.map(it => this.effects(it));
       const common = effects[0].filter(effect => effects.every(it => it.includes(effect)));
-      return outcomes.map(({ title }, i) => [title, effects[i].filter(it => !common.includes(it)).join('; ') || 'nothing else']);
+      return outcomes.map(({ title }, i) => [title, effects[i].filter(it => !common.includes(it)).map(it => cutOff(it, 2 * LONGEST_CHANGE)).join('; ') || 'nothing else']);
     }));
   }
 
   /** Describes the choices, each change and each message of an action. @param {Action} action */
   effects(action) {
-    const { at, chosen, adds } = action;
-    const changes = changesOf(action).map(([node, field, text]) => [node === at ? '' : this.name(node), field, 'is', text ?? 'empty'].filter(Boolean).join(' '));
-    return [...(chosen ? [chosen] : []), ...changes, ...adds.map(it => this.letter(it, 0)).map(({ says, to }) => `sends ${says} to ${to}`)];
+    const { chosen, adds } = action;
+    return [...(chosen ? [chosen] : []), ...this.changes(action, 'is'), ...adds.map(it => this.letter(it, 0)).map(({ says, to }) => `sends ${says} to ${to}`)];
+  }
+
+  /** Lists an action's changes, with any change of a node's status. @param {Action} action @param {string} verb joins a field and its new text */
+  changes(action, verb = 'is now') {
+    const subject = (/** @type {number} */ node) => (node === action.at || this.graph.nodes.length === 1 ? '' : `${this.name(node)}: `);
+    const fields = fieldsOf(action).filter(([node, field]) => this.name(node) !== BUDGETS && !(field && action.changes));
+    return [...action.changes ?? [], ...fields.map(([node, field, text]) => subject(node) + (field ? `${field} ${verb} ${text ?? 'empty'}` : text ?? 'is up again'))];
   }
 
   /** @param {number} node */
@@ -167,22 +179,24 @@ export class Walker {
   scene(action, n) {
     const { title, chosen, at, letter, fate } = action;
     const label = chosen ? action.label.replace(/ \(\d+\)$/, '') : action.label;
-    const subject = (/** @type {number} */ node) => (node === at ? '' : `${this.name(node)}: `);
-    const change = (/** @type {Action['sets'][0]} */ [node, field, text]) => subject(node) + (field ? `${field} is now ${text ?? 'empty'}` : text ?? 'is up again');
     /** @type {Map<string, string[]>} */
     const receivers = new Map();
     for (const { says, to } of fate ? [] : action.adds.map(it => this.letter(it, n))) receivers.set(says, [...(receivers.get(says) ?? []), to]);
     const sent = (/** @type {(says: string) => string} */ text) => [...receivers].map(([says, all]) => `sends ${text(says)} to ${all.join(', ')}`);
-    const told = changesOf(action).filter(([node]) => this.name(node) !== BUDGETS);
-    const long = told.filter(([, field, text]) => field && shortened(text ?? '').length > LONGEST_VALUE);
-    const brief = [...told.filter(it => !long.includes(it)).map(([node, field, text]) => (this.graph.nodes[node].shared && text ? `${field}: ${shortened(text)}` : change([node, field, text && shortened(text)]))),
-      ...(long.length ? [`changes ${long.map(([, field]) => field).join(', ')}`] : []), ...sent(says => parse(says).name || says)];
+    const changes = this.changes(action);
+    const brief = [...folded(changes), ...sent(says => parse(says).name || says)];
     const throws = action.kind === 'throws';
-    const ignored = letter !== undefined && !fate && !throws && !action.sets.length && !receivers.size;
+    const isSame = !changes.length && !action.sets.length;
+    const ignored = letter !== undefined && !fate && !throws && isSame && !receivers.size;
+    const otherwise = isSame ? (action.removes.length ? 'Messages in flight are lost' : 'Nothing changes') : 'It uses up a part of a budget';
+    const reason = () => {
+      if (action.kind === 'disputed') return 'The class and the spec disagree on this step. The cards show the state before it.';
+      if (throws) return `It throws an exception.${isSame ? ' The cards show the state before this step, because its result is discarded.' : ''}`;
+      if (fate) return `The message is ${fate}.`;
+      return ignored ? `${this.name(at)} ignores it: nothing changes.` : `${brief.join('; ') || otherwise}.`;
+    };
     return {
-      n, title, label, chosen, at: this.name(at), sent: sent(says => says), ignored, throws,
-      changes: action.sets.length ? changesOf(action).map(change) : [throws ? 'its result is discarded' : 'nothing changes'],
-      reason: throws ? `It throws an exception.${action.sets.length ? '' : ' The cards show the state before this step, because its result is discarded.'}` : fate ? `The message is ${fate}.` : ignored ? `${this.name(at)} ignores it: nothing changes.` : `${brief.join('; ') || 'Nothing changes'}.`,
+      n, title, label, chosen, at: this.name(at), sent: sent(says => says), ignored, throws, changes, reason: reason(),
       arrival: letter === undefined ? undefined : { ...this.letter(letter, this.end.mail[this.end.find(letter)]?.sentIn ?? 0), fate },
       fate: action.sets.some(([node, field, text]) => node === at && !field && text !== null) ? 'HALTED' : 'LIVES',
     };

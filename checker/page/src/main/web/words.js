@@ -69,3 +69,6 @@ export const owners = owner => [...new Set(owner.replace(/[()\s]/g, '').split(',
 
 /** @param {string} name the name of a node */
 export const node = name => (name === 'monitor' ? 'the monitor' : name);
+
+/** Cuts a text off at a length. @param {string} text @param {number} length */
+export const cutOff = (text, length) => (text.length > length ? `${text.slice(0, length - 1).toWellFormed()}…` : text);

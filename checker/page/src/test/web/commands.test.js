@@ -78,7 +78,7 @@ test('Find reaches a violation of a property of steps, and says when it has left
 test('buttons show what a step chooses', () => visit(browser, opened(`page ${MAZE} --set seed=3`), async page => {
   await says(page, step('Start 2'), /Start\s*room.* is 1/);
   await visit(browser, opened(`page ${MAZE} --set seed=11`), async other => {
-    await says(other, step('room: Go(0)~2'), /chooses 5.*is 5/);
+    await says(other, step('room: Go(0)~2'), /chooses 5.*→ 5/);
     await click(other, step('room: Go(0)~2'));
     await says(other, key('h1'), 'chooses 5');
   });

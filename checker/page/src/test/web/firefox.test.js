@@ -33,4 +33,10 @@ test('a dropped trace opens', () => visit(FILE, async page => {
   await page.waitForSelector('.start');
   await drop(page, text('spec/findings/unknown-cancel.ndjson'));
   assert.match(await textOf(page, '.ending'), /r1 crashed/);
+  const header = '{"tern":1,"model":"Lock.java","ending":"Mutex does not hold after 2 steps","steps":2}\n{"action":"Enter"}\n';
+  for (const [trace, selector, words] of [[`${header}{"action":"Enter"}`, '.outcome', /The file reports: Mutex does not hold/], [header, '.notice', /cut short/]]) {
+    await drop(page, trace);
+    assert.match(await textOf(page, selector), words);
+    assert.ok(await (await page.$(selector)).isIntersectingViewport());
+  }
 }));

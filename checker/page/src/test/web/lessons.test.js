@@ -194,7 +194,7 @@ test('a screen reader is told each step with its number, and each hint and verdi
   for (const title of ['manager1: Prepare', 'manager2: Prepare', 'coordinator receives Prepared from manager1', 'coordinator receives Prepared from manager2']) await click(page, step(title));
   await click(page, key('hint'));
   await says(page, '#said', '3 steps to go');
-  assert.match((await said(page))[0], /^Step 4 From manager2 to coordinator: Prepared\. prepared is now \{manager1, manager2\}/);
+  assert.match((await said(page))[0], /^Step 4 From manager2 to coordinator: Prepared\. prepared gains manager2/);
   await page.getByRole('button', { name: 'Abort' }).click();
   await says(page, '#said', 'You can no longer reach the goal');
   await click(page, key('undo'));

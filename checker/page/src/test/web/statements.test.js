@@ -63,10 +63,19 @@ test('a served step that throws is the failing one, gets its vote, and another s
   }, new URL(address).port);
 })));
 
-test('a false Assert is shown at its action', () => serving('Guarded.tla', address => visit(browser, address, async page => {
+test('a false Assert and an error are shown at their actions', () => serving('Guarded.tla', address => visit(browser, address, async page => {
+  await click(page, step('Down'));
+  await says(page, '.moves', 'any other steps are unknown');
+  await click(page, '[data-take]');
+  await says(page, '.ending', /Head.*empty sequence/);
+  await click(page, key('restart'));
   await click(page, key('find'));
+  await says(page, '.scene', /Step 2.*(Up|Pop).*It throws/s);
+  await click(page, key('restart'));
+  await click(page, step('Up'));
+  await says(page, '.moves', 'any other steps are unknown');
+  await click(page, '[data-take]');
   await says(page, '.ending', 'too high');
-  await says(page, '.scene', /Step 2.*Up.*It throws/s);
 })));
 
 test('the traces of failed tests say what has failed, and at which step', () => {
@@ -82,13 +91,13 @@ test('the traces of failed tests say what has failed, and at which step', () => 
     await says(page, '.scene', 'It throws an exception');
     await drop(page, saved('differs'));
     await says(page, '.ending h3', 'Step 3, Up, is allowed only by the class');
-    await says(page, '.row-step.fails', '2');
+    await says(page, '.row-step.fails', /3.*Up/s);
   });
 });
 
 test('a map that gains its first entry is not called empty', () => visit(browser, pageOf('Kv.java'), async page => {
   await click(page, '[data-take]');
-  assert.equal(await page.textContent('.reason'), 'latest[x0] is now 0.');
+  assert.equal(await page.textContent('.reason'), 'latest[x0]: nothing → 0.');
 }));
 
 test('a vote says that something breaks only at the step that does', () => visit(browser, `${FILE}#lesson=journal&part=break`, async page => {
@@ -109,7 +118,7 @@ test('a dropped trace gets the verdict of tern explain', () => visit(browser, FI
   await drop(page, read('cut.ndjson'));
   await says(page, '.notice', tern('explain cut.ndjson', 2).replace(/.*violates/, 'violates').trim());
   await drop(page, text('checker/cli/src/test/resources/released/cancel.tlc.txt'));
-  await says(page, '.notice', 'TLC reports: Invariant NoAssertionInv is violated, but the last state violates nothing');
+  await says(page, '.notice', /TLC reports: Invariant NoAssertionInv is violated.*cannot confirm/);
   await drop(page, text('checker/examples/src/test/resources/shard/lost.out'));
   await says(page, '.outcome', /TLC reports: Invariant NoLostWrite is violated.*only the recorded steps/);
   tern('liveness handover --without channels --output loop.ndjson', 1);

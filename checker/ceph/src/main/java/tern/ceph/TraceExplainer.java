@@ -51,7 +51,9 @@ public record TraceExplainer(CephBinding ceph) {
     if (outcome instanceof TraceReplay.Divergence divergence) {
       return explain(behaviour, TraceConclusion.of(trace, divergence));
     }
-    return explainWithUnchecked(behaviour, ceph.conclusion(behaviour, /* unfair= */ Set.of()));
+    var conclusion = ceph.conclusion(behaviour, /* unfair= */ Set.of());
+    List<String> reported = conclusion.bad() ? List.of() : trace.head().unconfirmedEnding();
+    return explainWithUnchecked(behaviour, conclusion.with(reported));
   }
 
   /// Like [#explain], but also names the properties of the model's file that were left out.

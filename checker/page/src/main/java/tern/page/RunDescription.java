@@ -82,8 +82,22 @@ final class RunDescription {
     }
     var step = describer.follow(move.from(), move.call(), move.next());
     var described = toJson(step, move.brokenAssumption());
-    entryMadeDurable(move).forEach(entry -> described.with("written", EntryLabel.of(entry).says()));
+    entryMadeDurable(move).forEach(entry -> described.with("written", words(entry, at)));
     return described;
+  }
+
+  /// Returns a journal entry in everyday words. The end of an import means nothing without its
+  /// start.
+  private String words(Entry entry, Participant rank) {
+    boolean lacksStart =
+        entry instanceof Entry.EImportFinish
+            && run.moves().stream()
+                .limit(descriptions.size())
+                .anyMatch(it ->
+                    it.brokenAssumption().kind() == BrokenAssumption.Kind.UNSAVED
+                        && Participant.at(it.event()).equals(rank));
+    var label = EntryLabel.of(entry);
+    return lacksStart ? "An end without a start: no claim to " + label.dir().path() : label.says();
   }
 
   /// Returns the journal entry that a step makes durable, if any.

@@ -13,6 +13,7 @@ import tern.ceph.codec.ConstantLines;
 import tern.ceph.codec.ModelCodec;
 import tern.ceph.explain.HeaderValidation;
 import tern.ceph.explain.TraceConclusions;
+import tern.ceph.fuzz.generated.ClusterSize;
 import tern.ceph.play.PlayRules;
 import tern.ceph.trace.correction.StoredTrace;
 import tern.ceph.trace.describe.Actions;
@@ -69,6 +70,10 @@ final class TraceOpener {
   ///   registered models
   JsonObject open(String file, String text, String config) {
     var parsed = TraceReader.parse(file, text, new TraceSpec(Map.of(), _ -> true));
+    if (ClusterSize.named(String.valueOf(parsed.head().model())).isPresent()) {
+      throw new TraceFormatException(
+          file + " is a trace of a generated cluster; check it with tern validate");
+    }
     // A trace with states lists the initial state as a step.
     int steps = parsed.steps().size() - (parsed.hasStates() ? 1 : 0);
     if (steps > MAX_STEPS) {
@@ -76,7 +81,7 @@ final class TraceOpener {
           file + " has more than " + MAX_STEPS + " steps: shorten it with tern explain --reduce");
     }
     if (!isOfKernel(parsed)) {
-      return PlainTrace.ofAnyProtocol(parsed, unchecked(parsed, text)).toJson();
+      return PlainTrace.ofAnyProtocol(parsed, unchecked(parsed)).toJson();
     }
     var trace = TraceFile.parse(file, text);
     var best =
@@ -94,14 +99,14 @@ final class TraceOpener {
             : null;
     return best == null || (best.fit() == StoredTrace.NO_FIT && trace.hasStates())
         ? PlainTrace.ofKernel(trace, problem == null ? null : problem.headline()).toJson()
-        : runJson(best, problem != null ? problem : conclusion(trace, text, best));
+        : runJson(best, problem != null ? problem : conclusion(trace, best));
   }
 
   /// Returns any verdict that the trace of an unknown protocol states, and says how to check it.
-  private static String unchecked(Trace trace, String text) {
+  private static String unchecked(Trace trace) {
     var command =
         trace.head().model() == null ? "tern explain FILE --model MODEL" : "tern page FILE";
-    return TraceReader.verdictOfTlc(text).map(it -> it + ". ").orElse("")
+    return trace.head().reportedEnding().map(it -> it + ". ").orElse("")
         + "These are only the recorded steps; to check them and draw their nodes, give the file to "
         + command
         + ".";
@@ -109,7 +114,7 @@ final class TraceOpener {
 
   /// Returns what the last state of a replayed trace does not show: the verdict on its loop, or
   /// that it lacks the violation that the file names.
-  private static @Nullable TraceConclusion conclusion(Trace trace, String text, Attempt attempt) {
+  private static @Nullable TraceConclusion conclusion(Trace trace, Attempt attempt) {
     var behaviour = attempt.outcome().behaviour().withoutStuttering();
     var none = TraceConclusions.Repairs.NONE;
     if (behaviour.repeated().isPresent()) {
@@ -118,13 +123,15 @@ final class TraceOpener {
       return new TraceConclusion(
           /* bad= */ true, HeaderValidation.missingViolation(trace, attempt.model(), behaviour));
     }
-    return TraceReader.verdictOfTlc(text)
+    return trace
+        .head()
+        .reportedEnding()
         .filter(_ -> !TraceConclusions.of(attempt.model(), behaviour, none, "").bad())
         .map(it ->
             new TraceConclusion(
                 /* bad= */ true,
-                it
-                    + ", but the last state violates nothing that this page knows. The trace may be cut short."))
+                it.replaceFirst("\\.?$", ".")
+                    + " This page cannot confirm that, as the last state violates no invariant that it knows."))
         .orElse(null);
   }
 

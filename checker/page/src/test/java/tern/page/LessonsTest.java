@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,15 +47,19 @@ final class LessonsTest {
         .toList();
   }
 
-  /// Reads and checks the lessons on Ceph. Checking those of the textbook takes far longer.
-  private static List<Lesson> lessonsOnCeph() throws IOException {
+  /// The lessons on Ceph. Checking those of the textbook takes far longer.
+  private static List<Lesson> lessonsOnCeph = List.of();
+
+  @BeforeAll
+  static void readLessons() throws IOException {
     var course = new Course(null, ModelOptions::with);
     try (var files = Files.list(Clone.HOME.resolve("checker/page/src/main/lessons"))) {
-      return files
-          .filter(it -> it.toString().endsWith(".md"))
-          .sorted()
-          .map(it -> course.add(it, ""))
-          .toList();
+      lessonsOnCeph =
+          files
+              .filter(it -> it.toString().endsWith(".md"))
+              .sorted()
+              .map(it -> course.add(it, ""))
+              .toList();
     }
   }
 
@@ -98,8 +105,8 @@ final class LessonsTest {
   /// Checks each "Break it" task. The page can detect every dead end only if its search can exhaust
   /// the states.
   @TestFactory
-  Stream<DynamicTest> nothingBreaksWithTheRuleBackAndEveryStateCanBeSearched() throws IOException {
-    return lessonsOnCeph().stream()
+  Stream<DynamicTest> nothingBreaksWithTheRuleBackAndEveryStateCanBeSearched() {
+    return lessonsOnCeph.stream()
         .map(lesson -> Map.entry(lesson.id(), Objects.requireNonNull(lesson.parts().get("break"))))
         .map(it ->
             DynamicTest.dynamicTest(
@@ -115,6 +122,55 @@ final class LessonsTest {
                   var broken = begun(task, task.setup().repairs(), task.setup().rules());
                   assertTrue(search(broken, "r0 owns / and not r0 owns /").complete());
                 }));
+  }
+
+  /// The facts that conclusions state beyond their goals, by lesson and part.
+  private static final Map<String, String> CLAIMS =
+      Map.of(
+          "copy break", "r1 aborted on HandleExportCancelUnknown",
+          "ask break", "not r0 works in /a",
+          "freeze try", "not r0 works in /a",
+          "freeze break", "not r1 owns /a",
+          "owners try", "/a is frozen at r0 and /a is frozen at r1",
+          "bystanders break", "r1 owns /a and not r2 holds /a",
+          "journal try", "r0 owns /a",
+          "deadlock break", "r0 exporting /a is FREEZING",
+          "late break", "not r1 holds /a",
+          "leaving break", "r1 is stopped");
+
+  /// The page shows a conclusion in the first state of a run that satisfies the goal.
+  @TestFactory
+  Stream<DynamicTest> aConclusionIsTrueOnEveryWayToItsGoal() {
+    var tasks = new HashMap<String, Task>();
+    lessonsOnCeph.forEach(
+        it -> it.parts().forEach((part, task) -> tasks.put(it.id() + " " + part, task)));
+    return CLAIMS.keySet().stream()
+        .sorted()
+        .map(it ->
+            DynamicTest.dynamicTest(
+                it,
+                () ->
+                    requireClaim(
+                        Objects.requireNonNull(tasks.get(it)), CLAIMS.getOrDefault(it, ""))));
+  }
+
+  private static void requireClaim(Task task, String claim) {
+    var run = begun(task, task.setup().repairs(), task.setup().rules()).run();
+    var isGoal = run.rules().situation(task.goal());
+    var isTrue = run.rules().situation(claim);
+    var ways = new HashMap<>(Map.of(run.last(), ""));
+    for (var queue = new ArrayDeque<>(ways.keySet()); !queue.isEmpty(); ) {
+      var state = queue.remove();
+      if (isGoal.test(state)) {
+        assertTrue(isTrue.test(state), ways.get(state));
+        continue;
+      }
+      for (var move : run.rules().moves(state)) {
+        if (ways.putIfAbsent(move.next(), ways.get(state) + move.title() + "; ") == null) {
+          queue.add(move.next());
+        }
+      }
+    }
   }
 
   @Test

@@ -6,12 +6,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import tern.checker.engine.InvalidProtocolException;
 import tern.checker.value.SpecState;
+import tern.tla.tlc.TlcException;
 
 /// The errors in evaluating a spec. The first one ends the search. To draw its trace, and to find
 /// the violations beside it, Tern then has to tolerate errors. This class is thread-safe.
 public final class SpecErrors {
   private final Map<SpecState, InvalidProtocolException> tolerated = new ConcurrentHashMap<>();
   private volatile boolean isTolerant;
+  private volatile boolean areViolations;
+
+  void treatAsViolations() {
+    areViolations = true;
+  }
 
   void tolerate() {
     isTolerant = true;
@@ -22,7 +28,10 @@ public final class SpecErrors {
     try {
       return evaluation.get();
     } catch (InvalidProtocolException e) {
-      if (!isTolerant) {
+      if (areViolations && e.getCause() instanceof TlcException cause) {
+        cause.setStackTrace(new StackTraceElement[0]); // the message has the position that matters
+        throw cause;
+      } else if (!isTolerant) {
         throw e;
       }
       tolerated.putIfAbsent(state, e);

@@ -212,6 +212,18 @@ public final class SpecMachine
   }
 
   @Override
+  public Optional<String> failingPart(String invariant, SpecState state) {
+    return spec.invariants().contains(invariant)
+        ? spec.failingPart(invariant, state.variables())
+        : Optional.empty();
+  }
+
+  @Override
+  public void treatErrorsAsViolations() {
+    errors.treatAsViolations();
+  }
+
+  @Override
   public List<String> uncheckedProperties() {
     var postconditions = spec.config().postconditions().stream().flatMap(it -> it.names().stream());
     return Stream.concat(spec.properties().stream(), postconditions).toList();

@@ -3,7 +3,6 @@ package tern.binding.user;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
@@ -30,8 +29,6 @@ import tern.harness.Promises;
 import tern.harness.Result;
 import tern.support.UserError;
 import tern.tla.tlc.TlcJar;
-import tern.tla.trace.Trace;
-import tern.tla.trace.TraceReplay;
 
 /// The binding of a protocol in Java: a user's class, or a system that Tern has built itself.
 public final class ClassBinding extends UserBinding {
@@ -163,15 +160,6 @@ public final class ClassBinding extends UserBinding {
   @Override
   public List<String> constants() {
     return ProtocolFactory.constants(system());
-  }
-
-  /// Returns the number of steps after which a trace first violates each safety property of the
-  /// class, by its name. Steps that the class does not allow are left out.
-  public Map<String, Integer> violations(Trace trace) {
-    var target = UserReplayTarget.of(this, trace);
-    var _ = TraceReplay.run(trace, target);
-    var violations = new FinalViolations(this);
-    return violations.firstIn(target.path(violations::anyIn));
   }
 
   /// Returns the TLA+ module that the user's class names as its specification, if it names one.

@@ -13,6 +13,7 @@ import tern.checker.conform.ComparisonOptions;
 import tern.checker.conform.ComparisonResult;
 import tern.checker.conform.ConformProgress;
 import tern.checker.conform.Mismatch;
+import tern.checker.conform.MismatchLine;
 import tern.checker.conform.Outcome;
 import tern.checker.conform.SpecComparison;
 import tern.checker.tlc.TraceStep;
@@ -142,10 +143,12 @@ final class ClassConformance {
     @Override
     @SuppressWarnings("unchecked") // the path is one of the class
     public Optional<TraceView> counterexample() {
+      var end =
+          result.graphs() instanceof Outcome.Different it
+              ? MismatchLine.end(it.mismatch())
+              : new TraceEnd.Finite();
       return Optional.ofNullable((tern.checker.engine.Path<Object, Object>) result.approach())
-          .map(path ->
-              UserTrace.violating(
-                  binding, path, new TraceEnd.Finite(), result.conclusion(sides())));
+          .map(path -> UserTrace.violating(binding, path, end, result.conclusion(sides())));
     }
 
     @Override

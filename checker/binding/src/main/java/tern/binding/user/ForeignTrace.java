@@ -20,7 +20,6 @@ import tern.engine.report.TraceEnd;
 import tern.harness.StateMachine;
 import tern.tla.trace.NamedCall;
 import tern.tla.trace.Trace;
-import tern.tla.trace.TraceReader;
 import tern.tla.trace.ValuePath;
 
 /// Shows a trace without its spec, as a protocol whose only steps are those of the trace.
@@ -41,8 +40,8 @@ public final class ForeignTrace {
     }
   }
 
-  /// Returns the view of a trace, which ends with any verdict of TLC in `text`, the trace's file.
-  public static TraceView view(Trace trace, String text) {
+  /// Returns the view of a trace, which ends with any verdict that its file reports.
+  public static TraceView view(Trace trace) {
     var behaviour = ValuePath.of(trace);
     var steps = new ArrayList<Step<Object, Object>>();
     for (var move : behaviour.moves()) {
@@ -54,7 +53,7 @@ public final class ForeignTrace {
         trace.repeated().isEmpty()
             ? new TraceEnd.Finite()
             : TraceEnd.forever(trace.repeated().getAsInt()),
-        TraceReader.verdictOfTlc(text).stream().toList());
+        trace.head().reportedEnding().stream().toList());
   }
 
   /// Returns the view of a path, which violates something if it has a verdict.

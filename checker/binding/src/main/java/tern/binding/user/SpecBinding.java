@@ -33,6 +33,7 @@ import tern.support.UserError;
 import tern.tla.load.LeftOutParts;
 import tern.tla.load.SpecEvaluator;
 import tern.tla.tlc.TlcJar;
+import tern.tla.trace.TraceHeader;
 
 /// The binding of a user's TLA+ spec.
 public final class SpecBinding extends UserBinding {
@@ -106,6 +107,12 @@ public final class SpecBinding extends UserBinding {
   }
 
   @Override
+  public TraceHeader head() {
+    int option = options.indexOf("--config");
+    return super.head().withConfig(option < 0 ? null : options.get(option + 1));
+  }
+
+  @Override
   List<String> reductionOptions() {
     return machine.isReduced() ? List.of("--symmetry") : List.of();
   }
@@ -166,9 +173,7 @@ public final class SpecBinding extends UserBinding {
 
   @Override
   public Optional<String> failingPart(String invariant, Object state) {
-    return machine.spec().invariants().contains(invariant)
-        ? machine.spec().failingPart(invariant, ((SpecState) state).variables())
-        : Optional.empty();
+    return machine.failingPart(invariant, (SpecState) state);
   }
 
   /// If there are several lines, each begins with its invariant's name.

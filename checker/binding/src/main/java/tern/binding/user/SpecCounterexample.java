@@ -59,7 +59,7 @@ record SpecCounterexample(Violation<Object, Object> violation, TraceView view) {
   private static String place(TraceEnd end, int stem) {
     var after = "after " + Text.count(stem, "step");
     return switch (end) {
-      case TraceEnd.Finite _ -> after;
+      case TraceEnd.Finite _, TraceEnd.Disputed _ -> after;
       case TraceEnd.Stays _ -> "if the behaviour stops " + after;
       case TraceEnd.Repeats(int steps) ->
           "in a loop of %s, %s".formatted(Text.count(steps, "step"), after);

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -183,6 +184,15 @@ public abstract sealed class UserBinding implements Binding<Object, Object, Obje
   @Override
   public TraceReplay.Outcome replay(Trace trace) {
     return TraceReplay.run(trace, UserReplayTarget.of(this, trace));
+  }
+
+  /// Returns the number of steps after which a trace first violates each safety property of the
+  /// class, by its name. Steps that the class does not allow are left out.
+  public Map<String, Integer> violations(Trace trace) {
+    var target = UserReplayTarget.of(this, trace);
+    var _ = TraceReplay.run(trace, target);
+    var violations = new FinalViolations(this);
+    return violations.firstIn(target.path(violations::anyIn));
   }
 
   @Override

@@ -12,6 +12,7 @@ import tern.engine.report.Paper;
 import tern.engine.report.TraceEnd;
 import tern.harness.Walk;
 import tern.tla.trace.NdjsonTrace;
+import tern.tla.trace.TraceHeader;
 import tools.jackson.databind.node.ObjectNode;
 
 /// A trace of the protocol in a user's protocol, with the text that explains how the trace ends.
@@ -63,12 +64,17 @@ record UserTrace(
 
   @Override
   public String ndjson() {
-    return new UserTraceFile(binding).ndjson(path, end);
+    return new UserTraceFile(binding).ndjson(head(), path, end);
   }
 
   @Override
   public String itf() {
-    return new UserTraceFile(binding).itf(path, end);
+    return new UserTraceFile(binding).itf(head(), path, end);
+  }
+
+  private TraceHeader head() {
+    var violation = conclusion.stream().filter(it -> it.startsWith("✗ ")).findFirst();
+    return violation.map(binding.head()::withEnding).orElseGet(binding::head);
   }
 
   @Override

@@ -25,6 +25,7 @@ import tern.tla.trace.NdjsonTrace;
 import tern.tla.trace.RecordedStep;
 import tern.tla.trace.Trace;
 import tern.tla.trace.TraceFormatException;
+import tern.tla.trace.TraceHeader;
 import tern.tla.trace.TraceReader;
 import tern.tla.trace.TraceSpec;
 import tern.tla.trace.ValuePath;
@@ -42,15 +43,16 @@ record UserTraceFile(UserBinding binding) {
   private static final String PARAMS = "params";
 
   /// Returns a path as NDJSON. The text has the states only if the actions do not determine them.
-  String ndjson(Path<Object, Object> path, TraceEnd end) {
+  String ndjson(TraceHeader head, Path<Object, Object> path, TraceEnd end) {
     var behaviour = behaviour(path, end);
     var ambiguity = ambiguity(behaviour);
     ambiguity.warnIfUnresolvable();
     var moves =
-        behaviour.moves().stream().map(it -> new ValuePath.Move(escaped(it.call()), it.next()));
+        behaviour.moves().stream()
+            .map(it -> new ValuePath.Move(escaped(named(it.call())), it.next()));
     return PrintableText.ofJson(
         NdjsonTrace.write(
-            binding.head(),
+            head,
             new ValuePath(behaviour.initial(), moves.toList(), behaviour.repeated()),
             /* withStates= */ ambiguity.needsStates()));
   }
@@ -87,15 +89,14 @@ record UserTraceFile(UserBinding binding) {
   }
 
   /// Returns a path in Apalache's Informal Trace Format.
-  String itf(Path<Object, Object> path, TraceEnd end) {
+  String itf(TraceHeader head, Path<Object, Object> path, TraceEnd end) {
     var behaviour = behaviour(path, end);
     ambiguity(behaviour).warnIfUnresolvable();
     var variables =
         hasVariables(path)
             ? UserSchemas.ofVariables(path.initial())
             : Map.<String, ValueSchema>of(UserSteps.WHOLE, ValueSchema.Atom.OTHER);
-    return PrintableText.ofJson(
-        ItfTrace.write(binding.head(), behaviour, variables, NamedCall::plain));
+    return PrintableText.ofJson(ItfTrace.write(head, behaviour, variables, NamedCall::plain));
   }
 
   private static ValuePath behaviour(Path<Object, Object> path, TraceEnd end) {
@@ -175,17 +176,31 @@ record UserTraceFile(UserBinding binding) {
         file, trace.line(), trace.head(), steps.toList(), trace.repeated(), trace.format());
   }
 
+  /// Gives the parameters of a spec's action the names of its definition.
+  private @Nullable NamedCall named(@Nullable NamedCall call) {
+    if (call == null || binding.spec().isEmpty()) {
+      return call;
+    }
+    var names = parameters(call.action());
+    return names.size() == call.parameters().size() ? call.named(names) : call;
+  }
+
+  /// Returns a step's call. A spec identifies the parameters by their positions.
   private @Nullable NamedCall callOf(RecordedStep step) {
-    var machine = binding.spec().orElse(null);
-    return machine != null
-        ? step.callWith(action ->
-            machine
-                .spec()
-                .service()
-                .signatures()
-                .getOrDefault(action, ActionSignature.UNKNOWN)
-                .parameters())
-        : step.call();
+    var call = binding.spec().isEmpty() ? step.call() : step.callWith(this::parameters);
+    if (call == null || binding.spec().isEmpty()) {
+      return call;
+    }
+    var names = parameters(call.action());
+    return call.parameters().keySet().equals(Set.copyOf(names))
+        ? NamedCall.of(
+            call.action(), List.of(), names.stream().map(call.parameters()::get).toList())
+        : call;
+  }
+
+  private List<String> parameters(String action) {
+    var signatures = binding.spec().orElseThrow().spec().service().signatures();
+    return signatures.getOrDefault(action, ActionSignature.UNKNOWN).parameters();
   }
 
   private void requireVariables(String file, int line, Value state, StateTranslation translation) {

@@ -40,6 +40,8 @@ record UserViews(UserBinding binding) {
     if (outcome instanceof TraceReplay.Divergence divergence) {
       var ending = TraceConclusion.of(trace, divergence);
       conclusion = lines(ending.headline(), ending.lines());
+    } else if (conclusion.isEmpty()) {
+      conclusion = trace.head().unconfirmedEnding();
     }
     return new UserTrace(binding, path, end, /* violates= */ !conclusion.isEmpty(), conclusion);
   }

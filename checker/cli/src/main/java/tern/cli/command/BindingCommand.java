@@ -1,5 +1,6 @@
 package tern.cli.command;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -84,6 +85,9 @@ public abstract class BindingCommand extends Subcommand {
     refuseClassOptions();
     return models.choose(name, head);
   }
+
+  /// Makes the next [#load] of a spec use this configuration file, unless an option names one.
+  public void preferConfig(Path file) {}
 
   /// Loads a user's protocol.
   public UserBinding load(String name, SortedMap<String, String> components) {

@@ -40,6 +40,9 @@ public abstract class ProtocolCommand extends BindingCommand {
               + "the .cfg file beside the module).")
   private @Nullable Path config;
 
+  /// The configuration file that a trace names, or null.
+  private @Nullable Path preferredConfig;
+
   @Topic(Heading.MODEL)
   @AppliesTo(ProtocolKind.TLA_SPEC)
   @Option(
@@ -82,12 +85,23 @@ public abstract class ProtocolCommand extends BindingCommand {
     return super.load(name, components);
   }
 
+  @Override
+  public void preferConfig(Path file) {
+    preferredConfig = file;
+  }
+
   private SpecBinding loadSpec(String name, SortedMap<String, String> constants) {
+    var options = new ArrayList<>(givenSpecOptions());
+    var file = config != null ? config : preferredConfig;
+    if (config == null && preferredConfig != null) {
+      options.addAll(List.of("--config", preferredConfig.toString()));
+    }
+    preferredConfig = null;
     refuseCephOptions(name + " is a TLA+ spec");
     blameFailuresOn(name);
     refuseIf(OptionFilters.notFor(ProtocolKind.TLA_SPEC), "%s does not apply to a TLA+ spec");
     opened.forEach(SpecEvaluator::close); // each restarts if it is needed again
-    var evaluator = SpecEvaluator.of(Path.of(name), config, library, tlc.jar()).with(constants);
+    var evaluator = SpecEvaluator.of(Path.of(name), file, library, tlc.jar()).with(constants);
     opened.add(evaluator);
     if (warnsOfConstantsAtOnce()) {
       evaluator.constantDoubts().stream()
@@ -97,7 +111,7 @@ public abstract class ProtocolCommand extends BindingCommand {
     }
     var machine =
         searches() ? new SpecMachine(evaluator) : new SpecMachine(evaluator, Optional.empty());
-    return new SpecBinding(name, machine, constants, givenSpecOptions());
+    return new SpecBinding(name, machine, constants, options);
   }
 
   /// Whether the command searches the states of a spec, and so uses Tern's own evaluator. One that

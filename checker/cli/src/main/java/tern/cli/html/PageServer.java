@@ -3,6 +3,7 @@ package tern.cli.html;
 import static java.net.HttpURLConnection.HTTP_BAD_METHOD;
 import static java.net.HttpURLConnection.HTTP_ENTITY_TOO_LARGE;
 import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
+import static java.net.HttpURLConnection.HTTP_MOVED_TEMP;
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 import static java.net.HttpURLConnection.HTTP_OK;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -187,7 +188,11 @@ public final class PageServer implements AutoCloseable {
   private void answer(HttpExchange exchange) throws IOException {
     try (exchange) {
       var path = exchange.getRequestURI().getRawPath();
-      if (!beginsWithSecret(path)) {
+      if (beginsWithSecret(path + "/") && path.length() < root.length()) {
+        exchange.getResponseHeaders().set("Location", root);
+        refuse(exchange, HTTP_MOVED_TEMP, "The page is at " + root);
+        return;
+      } else if (!beginsWithSecret(path)) {
         refuse(
             exchange,
             HTTP_FORBIDDEN,

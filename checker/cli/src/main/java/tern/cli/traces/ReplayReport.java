@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tern.binding.Binding;
 import tern.binding.user.ClassBinding;
+import tern.binding.user.UserBinding;
 import tern.ceph.CephBinding;
 import tern.ceph.model.claims.PropertyStatus.Status;
 import tern.ceph.model.claims.Summary;
@@ -22,7 +23,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /// The report of `tern replay` on one trace.
 ///
-/// @param violations for a class, the number of steps after which each property is first violated
+/// @param violations for a user's protocol, the number of steps after which each property is first
+///   violated
 record ReplayReport(
     Trace trace,
     Binding<?, ?, ?> binding,
@@ -35,9 +37,15 @@ record ReplayReport(
         trace,
         binding,
         outcome,
-        binding instanceof ClassBinding it && outcome instanceof TraceReplay.Agreement
-            ? it.violations(trace)
-            : Map.of());
+        outcome instanceof TraceReplay.Agreement ? violations(trace, binding) : Map.of());
+  }
+
+  /// A spec's invariants take a request to TLC for each state, so only a counterexample gets them.
+  private static Map<String, Integer> violations(Trace trace, Binding<?, ?, ?> binding) {
+    return binding instanceof UserBinding it
+            && (it instanceof ClassBinding || trace.head().ending() != null)
+        ? it.violations(trace)
+        : Map.of();
   }
 
   /// Returns a warning for each part of the trace that the replay has not checked.
@@ -102,9 +110,18 @@ record ReplayReport(
       established.properties().stream()
           .filter(it -> it.status() == Status.VIOLATED)
           .forEach(it -> lines.add("✗ %s is violated %s.".formatted(it.name(), it.note())));
+      addUnconfirmed(lines);
       lines.addAll(Summary.ofTrace(established));
+    } else {
+      addUnconfirmed(lines);
     }
     return lines;
+  }
+
+  private void addUnconfirmed(List<String> lines) {
+    if (lines.stream().noneMatch(it -> it.startsWith("✗ "))) {
+      lines.addAll(trace.head().unconfirmedEnding());
+    }
   }
 
   private List<String> divergenceLines(TraceReplay.Divergence found) {
@@ -172,6 +189,7 @@ record ReplayReport(
     }
     violations.forEach((name, steps) ->
         json.withArray("violations").addObject().put("property", name).put("steps", steps));
+    Optional.ofNullable(trace.head().ending()).ifPresent(it -> json.put("ending", it));
     warnings().forEach(it -> json.withArray("warnings").add(it));
     if (!(binding instanceof CephBinding ceph)) {
       return json;

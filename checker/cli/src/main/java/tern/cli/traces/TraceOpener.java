@@ -59,7 +59,7 @@ public record TraceOpener(BindingCommand command, ModelOptions models, @Nullable
   private static OpenTrace openForeign(Path file, String text) {
     var trace = TraceReader.parse(file.toString(), text, new TraceSpec(Map.of(), _ -> true));
     TraceReader.requireRoom(file.toString(), trace);
-    return new OpenTrace.Foreign(ForeignTrace.view(trace, text));
+    return new OpenTrace.Foreign(ForeignTrace.view(trace));
   }
 
   /// Parses the text twice: for the settings of the class, and then with the loaded class.
@@ -67,6 +67,9 @@ public record TraceOpener(BindingCommand command, ModelOptions models, @Nullable
     var head = TraceReader.parse(file.toString(), text, new TraceSpec(Map.of(), _ -> false)).head();
     var unescapedName =
         model == null && head.model() != null ? ModelPath.local(head.model()) : name;
+    if (model == null && head.config() != null) {
+      command.preferConfig(Path.of(ModelPath.local(head.config())));
+    }
     var binding = command.load(unescapedName, models.set.over(head.set()));
     return new OpenTrace.Bound(binding.parse(file.toString(), text), binding);
   }

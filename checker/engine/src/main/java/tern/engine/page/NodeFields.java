@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tern.engine.actors.ActorState;
 import tern.engine.actors.StableText;
@@ -23,6 +24,12 @@ import tern.harness.Unreliable;
 /// Splits the value of a node into named texts for the browser page. The texts are the same in
 /// every JVM.
 public final class NodeFields {
+  /// The length at which a value's text is cut off. The page folds a long text.
+  private static final int MAX_LENGTH = 10_000;
+
+  /// The characters by which the page splits the text of a record or a collection.
+  private static final Pattern SEPARATOR = Pattern.compile("[,()\\[\\]{}]|<<|>>|: ");
+
   private final Map<String, String> fields = new LinkedHashMap<>();
   private final boolean alone;
 
@@ -57,7 +64,7 @@ public final class NodeFields {
         }
       }
       case SelfDescribing state ->
-          state.fields().forEach((name, it) -> fields.put(Plain.of(name), Plain.of(it)));
+          state.fields().forEach((name, it) -> fields.put(Plain.of(name), limited(it)));
       case HistoryValue history -> addHistory(history);
       case Record record when hasParts(record) -> {
         for (var type : record.getClass().getInterfaces()) {
@@ -111,7 +118,11 @@ public final class NodeFields {
   }
 
   private void put(String name, String text) {
-    fields.merge(ValueFormat.brief(name), ValueFormat.brief(text), (a, b) -> a + ", " + b);
+    fields.merge(ValueFormat.brief(name), limited(text), (a, b) -> a + ", " + b);
+  }
+
+  static String limited(String text) {
+    return ValueFormat.brief(text, MAX_LENGTH);
   }
 
   private static boolean hasParts(Record record) {
@@ -133,10 +144,17 @@ public final class NodeFields {
     return switch (value) {
       case null -> "none";
       case Optional<?> optional -> text(optional.orElse(null));
-      case Record _ -> ValueFormat.formatLabelled(value, NodeFields::text);
-      case Collection<?> _ -> ValueFormat.format(value, NodeFields::text);
-      case Map<?, ?> _ -> ValueFormat.format(value, NodeFields::text);
+      case Record _ -> ValueFormat.formatLabelled(value, NodeFields::textOfPart);
+      case Collection<?> _ -> ValueFormat.format(value, NodeFields::textOfPart);
+      case Map<?, ?> _ -> ValueFormat.format(value, NodeFields::textOfPart);
       default -> StableText.name(value);
     };
+  }
+
+  /// Quotes a string that the page would otherwise take for several parts.
+  private static String textOfPart(@Nullable Object part) {
+    return part instanceof String string && SEPARATOR.matcher(string).find()
+        ? '"' + string.replace("\\", "\\\\").replace("\"", "\\\"") + '"'
+        : text(part);
   }
 }

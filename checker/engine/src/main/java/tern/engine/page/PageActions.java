@@ -1,6 +1,9 @@
 package tern.engine.page;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Effect;
 import tern.checker.engine.Link;
@@ -16,6 +19,7 @@ import tern.engine.report.Happening.Fate;
 import tern.engine.report.Happening.Received;
 import tern.engine.report.ValueFormat;
 import tern.engine.trace.ChosenValues;
+import tern.engine.trace.Differences;
 import tern.engine.trace.Interpreter.Transition;
 import tern.engine.trace.PageStep;
 import tern.engine.trace.StateParts;
@@ -29,6 +33,7 @@ final class PageActions<N, M, E> {
   private final NodeSystem<?, N, M, E> system;
   private final PageCards<N, M> cards;
   private final ChosenValues chosen;
+  private final Map<Object, List<String>> changesByValues = new HashMap<>();
 
   PageActions(NodeSystem<?, N, M, E> system, PageCards<N, M> cards) {
     this.system = system;
@@ -57,7 +62,29 @@ final class PageActions<N, M, E> {
             kind(transition.move(), fate),
             isNetworkFault(event, Fault.REORDER) ? null : message, // a delayed one stays in flight
             fate);
-    return before.to(after, caption, consumesMessage(transition));
+    return before.to(after, caption, consumesMessage(transition)).withChanges(changes(step));
+  }
+
+  /// Lists the changes of the step's own node, and then those of the others, such as a history.
+  @SuppressWarnings("ReferenceEquality") // a step leaves most values alone
+  private List<String> changes(PageStep<N, M, E> step) {
+    var before = step.from().nodes();
+    var after = step.next().nodes();
+    int own = step.transition().node();
+    var lines = new ArrayList<>(changes(/* name= */ "", before.get(own), after.get(own)));
+    for (int node = 0; node < before.size(); node++) {
+      if (node != own && before.get(node) != after.get(node)) {
+        lines.addAll(changes(system.name(node), before.get(node), after.get(node)));
+      }
+    }
+    return lines;
+  }
+
+  private List<String> changes(String name, N before, N after) {
+    return changesByValues.computeIfAbsent(
+        List.of(name, before, after),
+        _ ->
+            Differences.ofVariable(name, before, after).stream().map(NodeFields::limited).toList());
   }
 
   /// Returns the event of a move, without the wrapper that [Unreliable] gives a protocol's events.
@@ -142,7 +169,7 @@ final class PageActions<N, M, E> {
         new Caption(
             title, label, /* chosen= */ null, step.node(), Kind.THROWS, message, Fate.DELIVERED);
     var choices = step.changes().subList(0, step.changes().size() - 1); // the last is the exception
-    return new Action(caption.choosing(choices), List.of(), List.of(), List.of());
+    return Action.withoutEffect(caption.choosing(choices));
   }
 
   /// Returns the message to `node` that a diagram describes as `received`, if it is in a channel.

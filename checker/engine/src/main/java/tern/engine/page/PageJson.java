@@ -151,7 +151,8 @@ public final class PageJson {
       @Nullable String fate,
       List<List<@Nullable Object>> sets,
       List<Integer> removes,
-      List<Integer> adds) {}
+      List<Integer> adds,
+      @Nullable List<String> changes) {}
 
   private record Graph(
       List<Node> nodes,
@@ -252,7 +253,8 @@ public final class PageJson {
         it.fate() == Fate.DELIVERED ? null : it.fate().name().toLowerCase(Locale.ROOT),
         action.sets(),
         action.removes().stream().map(message -> number(messages, message)).toList(),
-        action.adds().stream().map(message -> number(messages, message)).toList());
+        action.adds().stream().map(message -> number(messages, message)).toList(),
+        action.changes());
   }
 
   /// Returns the JSON that holds a compressed graph with the name and settings of its protocol.

@@ -29,7 +29,9 @@ public record PageState(List<Map<String, String>> cards, List<InFlightMessage> i
     WORLD,
     FAILURE,
     /// A step that ends a run with an exception.
-    THROWS
+    THROWS,
+    /// A step on which a class and its spec disagree. It ends a trace, and is not taken.
+    DISPUTED
   }
 
   /// The description of a step.
@@ -88,11 +90,22 @@ public record PageState(List<Map<String, String>> cards, List<InFlightMessage> i
   /// A step with its changes. Equal steps from different states are equal actions.
   ///
   /// @param sets triples of a node, a field, and its new text or null
+  /// @param changes the changes as a diagram lists them, or null if only the texts are known
   public record Action(
       Caption caption,
       List<List<@Nullable Object>> sets,
       List<InFlightMessage> removes,
-      List<InFlightMessage> adds) {
+      List<InFlightMessage> adds,
+      @Nullable List<String> changes) {
+    /// Returns an action that leaves the cards and the messages as they are.
+    static Action withoutEffect(Caption caption) {
+      return new Action(caption, List.of(), List.of(), List.of(), /* changes= */ null);
+    }
+
+    Action withChanges(List<String> lines) {
+      return new Action(caption, sets, removes, adds, lines);
+    }
+
     /// Returns this action as one that ends with an exception.
     Action throwing() {
       var it = caption;
@@ -100,7 +113,8 @@ public record PageState(List<Map<String, String>> cards, List<InFlightMessage> i
           new Caption(it.title, it.label, it.chosen, it.at, Kind.THROWS, it.message, it.fate),
           sets,
           removes,
-          adds);
+          adds,
+          changes);
     }
   }
 
@@ -133,6 +147,6 @@ public record PageState(List<Map<String, String>> cards, List<InFlightMessage> i
         removes.add(message);
       }
     }
-    return new Action(caption, sets, removes, List.copyOf(adds));
+    return new Action(caption, sets, removes, List.copyOf(adds), /* changes= */ null);
   }
 }

@@ -36,6 +36,9 @@ public final class PageStates<S, N, M, E> {
   /// The subject of the sentence about a step that throws. The page's `graph.js` tests for it.
   private static final String PROTOCOL = "The protocol";
 
+  /// The number of violations of a spec whose false part is sought. Each takes requests to TLC.
+  private static final int MAX_EXPLAINED = 100;
+
   private final NodeSystem<S, N, M, E> protocol;
   private final NodeSystem<S, N, M, E> system;
   private final List<Property<S>> properties;
@@ -43,6 +46,7 @@ public final class PageStates<S, N, M, E> {
   private final PageCards<N, M> cards;
   private final PageSteps<S, N, M, E> steps;
   private final PageActions<N, M, E> actions;
+  private int explained;
 
   /// The steps of a state, and the facts about it apart from any goals.
   public record Visit<N, M, E>(List<PageStep<N, M, E>> steps, Facts facts) {}
@@ -182,7 +186,7 @@ public final class PageStates<S, N, M, E> {
       var caption =
           PageState.Caption.withoutMessage(
               name.orElse("List the next steps"), /* at= */ 0, PageState.Kind.THROWS);
-      found.put(new Action(caption, List.of(), List.of(), List.of()), sentence.get());
+      found.put(Action.withoutEffect(caption), sentence.get());
     }
     return found;
   }
@@ -235,7 +239,19 @@ public final class PageStates<S, N, M, E> {
       CurrentViolations.requireViolation(e);
       return new Evaluation(/* isTrue= */ false, Optional.of(throwsSentence(property.name(), e)));
     }
-    return new Evaluation(isTrue, isTrue ? Optional.empty() : violationIfFalse(property, reason));
+    var violation = isTrue ? Optional.<String>empty() : violationIfFalse(property, reason);
+    return new Evaluation(isTrue, violation.map(it -> it + falsePart(property, state)));
+  }
+
+  /// Returns the end of the sentence about a violated invariant of a spec.
+  @SuppressWarnings("unchecked") // a protocol is asked about its own states
+  private String falsePart(Property<S> invariant, S state) {
+    return protocol instanceof SpecBacked<?> spec && explained++ < MAX_EXPLAINED
+        ? ((SpecBacked<S>) spec)
+            .failingPart(invariant.name(), state)
+            .map(it -> ". " + it)
+            .orElse("")
+        : "";
   }
 
   /// Returns the sentence for a state in which a property is false, if one such state violates it.

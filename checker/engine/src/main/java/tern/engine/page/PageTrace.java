@@ -8,6 +8,7 @@ import tern.checker.engine.NodeSystem;
 import tern.checker.engine.Path;
 import tern.engine.page.PageJson.Claim;
 import tern.engine.page.PageJson.Facts;
+import tern.engine.page.PageState.Caption;
 import tern.engine.report.Happening;
 import tern.engine.report.TraceEnd;
 import tern.engine.report.ValueFormat;
@@ -51,7 +52,12 @@ public final class PageTrace {
     var last = visit.facts().with(List.of(), /* partial= */ !visit.steps().isEmpty());
     Optional<Happening> throwing =
         last.violated().isEmpty() ? Optional.empty() : throwingStep(protocol, path, conclusion);
-    if (throwing.isPresent()) {
+    if (end instanceof TraceEnd.Disputed(var step)) {
+      var caption = Caption.withoutMessage(step, Caption.NO_NODE, PageState.Kind.DISPUTED);
+      json.addState(last);
+      json.addStep(PageState.Action.withoutEffect(caption), ++number);
+      json.addState(Facts.UNKNOWN);
+    } else if (throwing.isPresent()) {
       json.addState(last.withoutThrowingSteps());
       json.addStep(states.throwingAction(throwing.get(), trail.end()), ++number);
       json.addState(Facts.violating(last.violated()));
@@ -104,7 +110,7 @@ public final class PageTrace {
     var lines = new ArrayList<>(conclusion);
     lines.sort(Comparator.comparing(it -> !it.startsWith(MARK)));
     var headline = lines.isEmpty() ? "" : lines.removeFirst();
-    boolean fails = headline.startsWith(MARK) && end instanceof TraceEnd.Finite;
+    boolean fails = headline.startsWith(MARK) && end.repeated().isEmpty();
     int loop = end.repeated().orElse(PageJson.Ending.NO_LOOP);
     var ending = new PageJson.Ending(headline, lines, loop, fails);
     return PageJson.packTrace(model, set, ending, graph);

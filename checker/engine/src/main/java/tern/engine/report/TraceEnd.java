@@ -7,6 +7,9 @@ public sealed interface TraceEnd {
   /// The trace simply ends.
   record Finite() implements TraceEnd {}
 
+  /// The trace ends before a step on which a class and its spec disagree.
+  record Disputed(String step) implements TraceEnd {}
+
   /// The trace stays in its last state forever.
   record Stays() implements TraceEnd {}
 
@@ -21,7 +24,7 @@ public sealed interface TraceEnd {
   /// Returns the length of the cycle, as trace files store it; empty for a finite trace.
   default OptionalInt repeated() {
     return switch (this) {
-      case Finite _ -> OptionalInt.empty();
+      case Finite _, Disputed _ -> OptionalInt.empty();
       case Stays _ -> OptionalInt.of(0);
       case Repeats(int steps) -> OptionalInt.of(steps);
     };

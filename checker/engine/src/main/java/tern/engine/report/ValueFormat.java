@@ -23,10 +23,15 @@ public final class ValueFormat {
 
   /// Returns a text in visible characters, and no longer than [#MAX_LENGTH].
   public static String brief(String text) {
+    return brief(text, MAX_LENGTH);
+  }
+
+  /// Like [#brief(String)], with another limit.
+  public static String brief(String text, int length) {
     var plain = Plain.of(text);
-    return plain.codePointCount(0, plain.length()) <= MAX_LENGTH
+    return plain.codePointCount(0, plain.length()) <= length
         ? plain
-        : plain.substring(0, plain.offsetByCodePoints(0, MAX_LENGTH - 1)) + "…";
+        : plain.substring(0, plain.offsetByCodePoints(0, length - 1)) + "…";
   }
 
   /// Returns an event's action name: a record's class name, an enum constant, or else the text

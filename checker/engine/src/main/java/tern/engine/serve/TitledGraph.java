@@ -23,6 +23,7 @@ import tern.engine.page.PageStates;
 import tern.engine.page.PageTrail;
 import tern.engine.system.Guard;
 import tern.engine.system.Renamed;
+import tern.engine.system.SpecBacked;
 import tern.engine.text.Text;
 import tern.engine.trace.PageStep;
 import tern.engine.trace.StateParts;
@@ -141,6 +142,9 @@ final class TitledGraph<S, N, M, E> {
   }
 
   TitledGraph(NodeSystem<S, N, M, E> protocol) {
+    if (protocol instanceof SpecBacked<?> spec) {
+      spec.treatErrorsAsViolations();
+    }
     this.protocol = protocol;
     this.states = new PageStates<>(protocol, PropertyLists.all(protocol, List.of()));
     var starts = states.starts();

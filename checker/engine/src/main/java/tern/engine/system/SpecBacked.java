@@ -10,4 +10,10 @@ public interface SpecBacked<S> {
 
   /// Returns the name of an action whose evaluation fails in a state, if there is one.
   Optional<String> failingAction(S state);
+
+  /// Returns the part of an invariant that is false in a state, if it can be found.
+  Optional<String> failingPart(String invariant, S state);
+
+  /// Makes an error in evaluating a state count as a violation there, as a false `Assert` does.
+  void treatErrorsAsViolations();
 }

@@ -36,7 +36,8 @@ public final class Differences {
   }
 
   /// Returns the differences between two values of the variable `name`.
-  static List<String> ofVariable(String name, @Nullable Object before, @Nullable Object after) {
+  public static List<String> ofVariable(
+      String name, @Nullable Object before, @Nullable Object after) {
     var differences = new Differences();
     differences.compare(name, before, after);
     return differences.lines;

@@ -9,13 +9,17 @@ import tern.engine.trace.Interpreter.Transition;
 /// state.
 public final class PageStep<N, M, E> {
   private final StepTitle title;
-  private final N before;
+  private final StateParts<N, M> from;
   private final Transition<N, M, E> transition;
   private final StateParts<N, M> next;
 
-  PageStep(StepTitle title, N before, Transition<N, M, E> transition, StateParts<N, M> next) {
+  PageStep(
+      StepTitle title,
+      StateParts<N, M> from,
+      Transition<N, M, E> transition,
+      StateParts<N, M> next) {
     this.title = title;
-    this.before = before;
+    this.from = from;
     this.transition = transition;
     this.next = next;
   }
@@ -37,7 +41,11 @@ public final class PageStep<N, M, E> {
 
   /// Returns the value that the step's node has before the step.
   public N before() {
-    return before;
+    return from.nodes().get(transition.node());
+  }
+
+  public StateParts<N, M> from() {
+    return from;
   }
 
   public Transition<N, M, E> transition() {

@@ -104,9 +104,8 @@ public final class PageSteps<S, N, M, E> {
       while (!taken.add(new StepTitle(name.withoutSpaces, occurrence).text())) {
         occurrence++;
       }
-      var before = from.nodes().get(step.transition.node());
       titled.add(
-          new PageStep<>(new StepTitle(name.text, occurrence), before, step.transition, step.next));
+          new PageStep<>(new StepTitle(name.text, occurrence), from, step.transition, step.next));
     }
     return titled;
   }

@@ -11,6 +11,7 @@ import tern.checker.value.Difference;
 import tern.checker.value.SetOf;
 import tern.checker.value.Value;
 import tern.engine.Internal;
+import tern.engine.report.TraceEnd;
 import tern.support.Excerpt;
 
 /// Summarises a [Mismatch] in one line, which names the step and the field that differ. A build
@@ -38,6 +39,13 @@ public final class MismatchLine {
                   ? ", the spec has a deadlock"
                   : ", " + properties.getFirst() + " does not hold in the spec");
     };
+  }
+
+  /// Returns the end of the trace that leads to a mismatch.
+  public static TraceEnd end(Mismatch mismatch) {
+    return mismatch instanceof Mismatch.Steps steps
+        ? new TraceEnd.Disputed(steps.extra().getFirst().action().toString())
+        : new TraceEnd.Finite();
   }
 
   /// Returns the beginning of a sentence about the state at the end of a path.

@@ -52,14 +52,26 @@ record ReplayReport<S, E>(ComparedGraph<S, E> graph) {
       case ReplayFailure.ViolatesOwn<S, E>(var property, var _) -> {
         var headline =
             "%s, %s does not hold in the class".formatted(MismatchLine.after(calls), property);
-        yield error(headline, MismatchStory.steps(start, calls), path, origin, /* thrown= */ null);
+        yield error(
+            headline,
+            MismatchStory.steps(start, calls),
+            path,
+            new TraceEnd.Finite(),
+            origin,
+            /* thrown= */ null);
       }
       case ReplayFailure.Throws<S, E>(var exception) -> {
         var headline =
             MismatchLine.after(calls)
                 + ", the class throws "
                 + Thrown.ofProtocol(exception).description();
-        yield error(headline, MismatchStory.steps(start, calls), path, origin, exception);
+        yield error(
+            headline,
+            MismatchStory.steps(start, calls),
+            path,
+            new TraceEnd.Finite(),
+            origin,
+            exception);
       }
     };
   }
@@ -83,7 +95,13 @@ record ReplayReport<S, E>(ComparedGraph<S, E> graph) {
     story.addAll(MismatchHints.of(mismatch, finding.unmatched()));
     var headline = MismatchLine.of(mismatch, finding.unmatched());
     graph.comparison.notes.forEach(it -> story.add(Plain.of("Note: " + it + ".")));
-    return error(headline, story, finding.approach(), origin, /* thrown= */ null);
+    return error(
+        headline,
+        story,
+        finding.approach(),
+        MismatchLine.end(mismatch),
+        origin,
+        /* thrown= */ null);
   }
 
   /// Returns an error whose cause is the story, or else the exception that the protocol has thrown.
@@ -91,6 +109,7 @@ record ReplayReport<S, E>(ComparedGraph<S, E> graph) {
       String headline,
       List<String> story,
       @Nullable Path<S, E> path,
+      TraceEnd end,
       String origin,
       @Nullable Throwable thrown) {
     var comparison = graph.comparison;
@@ -106,10 +125,7 @@ record ReplayReport<S, E>(ComparedGraph<S, E> graph) {
     var conclusion = new ArrayList<>(lines);
     conclusion.set(0, "✗ " + lines.getFirst());
     var saved =
-        path == null
-            ? ""
-            : TraceFiles.save(
-                protocol, comparison.properties, path, new TraceEnd.Finite(), conclusion);
+        path == null ? "" : TraceFiles.save(protocol, comparison.properties, path, end, conclusion);
     var message = (lines.getFirst() + "\n" + (origin + "\n" + saved).strip()).strip();
     var trace = new Diagram(String.join("\n", lines.subList(1, lines.size())));
     var error = new AssertionError(message, thrown != null ? thrown : trace);

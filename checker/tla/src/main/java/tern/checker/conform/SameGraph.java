@@ -12,7 +12,6 @@ import tern.engine.declare.PropertyLists;
 import tern.engine.explore.Limits;
 import tern.engine.page.TraceFiles;
 import tern.engine.report.Diagram;
-import tern.engine.report.TraceEnd;
 import tern.engine.text.Plain;
 import tern.engine.text.Text;
 import tern.engine.text.Warning;
@@ -218,12 +217,12 @@ public final class SameGraph<S, E> {
   private AssertionError failure(
       ComparisonResult result, List<Property<S>> properties, String sides) {
     var path = (tern.checker.engine.Path<S, E>) result.approach();
+    var mismatch = ((Outcome.Different) result.outcome()).mismatch();
     var advice =
         path == null
             ? ""
             : TraceFiles.save(
-                protocol, properties, path, new TraceEnd.Finite(), result.conclusion(sides));
-    var mismatch = ((Outcome.Different) result.outcome()).mismatch();
+                protocol, properties, path, MismatchLine.end(mismatch), result.conclusion(sides));
     var headline = Plain.of(MismatchLine.of(mismatch, Unmatched.NONE));
     return new AssertionError((headline + "\n" + advice).strip(), new Diagram(result.text(sides)));
   }

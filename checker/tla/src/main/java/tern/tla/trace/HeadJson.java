@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tern.engine.text.Plain;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,7 +24,16 @@ public final class HeadJson {
 
   /// All keys that a header may have.
   static final List<String> KEYS =
-      List.of(FORMAT, "model", "protocol", "repairs", "set", "violates", "revision");
+      List.of(
+          FORMAT,
+          "model",
+          "protocol",
+          "repairs",
+          "set",
+          "violates",
+          "revision",
+          "config",
+          "ending");
 
   /// The valid values of the key `protocol`.
   private static final List<String> PROTOCOLS = List.of("seed", "sound", "reef");
@@ -49,6 +59,8 @@ public final class HeadJson {
               + VERSION);
     }
     JsonMember model = members.get("model");
+    JsonMember config = members.get("config");
+    String ending = text(members, "ending");
     JsonMember repairs = members.get("repairs");
     JsonMember revision = members.get("revision");
     return new TraceHeader(
@@ -57,7 +69,9 @@ public final class HeadJson {
         repairs == null ? List.of() : repairs.texts("a repair", "repairs"),
         set(members.get("set")),
         text(members, "violates"),
-        revision == null ? TraceHeader.NO_REVISION : revision.number(Integer.MAX_VALUE));
+        revision == null ? TraceHeader.NO_REVISION : revision.number(Integer.MAX_VALUE),
+        config == null ? null : config.fileName(),
+        ending == null ? null : Plain.of(ending));
   }
 
   private static @Nullable String text(Map<String, JsonMember> members, String name) {
@@ -104,8 +118,10 @@ public final class HeadJson {
   /// Adds the keys of a header, without the format's version, to `json`, and returns `json`.
   public static ObjectNode addTo(ObjectNode json, TraceHeader head) {
     if (head.model() != null) {
-      // Every system accepts a path with slashes.
-      json.put("model", head.model().replace(System.getProperty("file.separator"), "/"));
+      json.put("model", withSlashes(head.model()));
+    }
+    if (head.config() != null) {
+      json.put("config", withSlashes(head.config()));
     }
     if (head.protocol() != null) {
       json.put("protocol", head.protocol());
@@ -120,6 +136,14 @@ public final class HeadJson {
     if (head.revision() > TraceHeader.NO_REVISION) {
       json.put("revision", head.revision());
     }
+    if (head.ending() != null) {
+      json.put("ending", head.ending());
+    }
     return json;
+  }
+
+  /// Returns a path in the form that every system accepts.
+  private static String withSlashes(String path) {
+    return path.replace(System.getProperty("file.separator"), "/");
   }
 }

@@ -115,7 +115,7 @@ public final class LogReader {
     in.mark(0); // lets the stream drop what it has read
     if (rules == Rules.OF_ANY_SPEC && problem instanceof JsonTrace.NoHeader) {
       var empty = new Trace(file, 1, TraceHeader.UNKNOWN, List.of());
-      return streamed(_ -> new NdjsonReader.Header(empty, /* repeated= */ null));
+      return streamed(_ -> new NdjsonReader.Header(empty, /* repeated= */ null, /* steps= */ null));
     }
     return ndjson ? streamed(NdjsonReader::header) : whole(problem);
   }

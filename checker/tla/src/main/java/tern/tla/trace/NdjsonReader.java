@@ -1,6 +1,7 @@
 package tern.tla.trace;
 
 import static tern.tla.trace.NdjsonTrace.REPEATED;
+import static tern.tla.trace.NdjsonTrace.STEPS;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,7 +24,7 @@ import tools.jackson.core.JsonToken;
 /// Reads [Tern's own trace format][NdjsonTrace], as a whole trace or step by step.
 final class NdjsonReader {
   private static final List<String> HEADER_KEYS =
-      Stream.concat(HeadJson.KEYS.stream(), Stream.of(REPEATED)).toList();
+      Stream.concat(HeadJson.KEYS.stream(), Stream.of(STEPS, REPEATED)).toList();
   private static final List<String> STEP_KEYS = List.of("action", "params", "state");
   private static final Pattern NAME = Pattern.compile("\\w{1,100}");
 
@@ -38,7 +39,8 @@ final class NdjsonReader {
   ///
   /// @param trace the file's name and header, as a trace without steps
   /// @param repeated the number of last steps that repeat forever; null if the trace is finite
-  record Header(Trace trace, @Nullable JsonMember repeated) {}
+  /// @param steps the number of steps, or null if the file does not state it
+  record Header(Trace trace, @Nullable JsonMember repeated, @Nullable JsonMember steps) {}
 
   /// A step, whose state has the type `S`.
   ///
@@ -88,11 +90,23 @@ final class NdjsonReader {
     }
     boolean hasStates = new Trace(file, empty.line(), empty.head(), steps).hasStates();
     // In a trace with states, the first line is the initial state, which cannot repeat as a step.
-    int maxRepeated = hasStates ? steps.size() - 1 : steps.size();
+    int count = hasStates ? steps.size() - 1 : steps.size();
+    requireWhole(header, count);
     JsonMember repeated = header.repeated();
     OptionalInt loop =
-        repeated == null ? OptionalInt.empty() : OptionalInt.of(repeated.number(maxRepeated));
+        repeated == null ? OptionalInt.empty() : OptionalInt.of(repeated.number(count));
     return new Trace(file, empty.line(), empty.head(), steps, loop, Trace.Format.NDJSON);
+  }
+
+  private void requireWhole(Header header, int count) {
+    int stated = header.steps() == null ? count : header.steps().number(Integer.MAX_VALUE);
+    if (count < stated) {
+      throw new TraceFormatException(
+          file,
+          header.trace().line(),
+          "the trace is cut short: it has %s of its %s steps; to open them anyway, remove \"steps\" from this line"
+              .formatted(count, stated));
+    }
   }
 
   /// Reads the header, which precedes the steps.
@@ -107,7 +121,7 @@ final class NdjsonReader {
       }
     }
     Trace empty = new Trace(file, line, HeadJson.read(members), List.of());
-    return new Header(empty, members.get(REPEATED));
+    return new Header(empty, members.get(REPEATED), members.get(STEPS));
   }
 
   private boolean isIgnored(String key) {

@@ -17,17 +17,20 @@ import tools.jackson.databind.node.ObjectNode;
 /// With `"repeated": 2` in the header, the last two steps repeat forever; with 0, the trace
 /// stutters forever in its last state.
 ///
+/// The header's `steps` is the number of steps, by which a reader notices a file that is cut short.
+///
 /// Line breaks are not significant, and the objects may be the elements of an array. [NdjsonReader]
 /// reads the format.
 public final class NdjsonTrace {
   static final String REPEATED = "repeated";
+  static final String STEPS = "steps";
 
   private NdjsonTrace() {}
 
   /// Returns a behaviour as NDJSON text. The states are included if `withStates` is true.
   public static String write(TraceHeader head, ValuePath behaviour, boolean withStates) {
     StringBuilder text = new StringBuilder();
-    ObjectNode first = HeadJson.write(head);
+    ObjectNode first = HeadJson.write(head).put(STEPS, behaviour.moves().size());
     behaviour.repeated().ifPresent(steps -> first.put(REPEATED, steps));
     text.append(first).append('\n');
     if (withStates) {

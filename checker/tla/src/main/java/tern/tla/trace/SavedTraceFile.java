@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 ///
 /// @param graph the trace as the page reads it
 /// @param startFields the text of each field of the initial state, by its card and its name
-/// @param titles the titles of the steps, apart from a last one that throws
+/// @param titles the titles of the steps, apart from a last one that throws or is disputed
 public record SavedTraceFile(JsonNode graph, Map<Field, String> startFields, List<String> titles) {
   /// A field on the card with this number.
   public record Field(int card, String name) {}
@@ -70,7 +70,7 @@ public record SavedTraceFile(JsonNode graph, Map<Field, String> startFields, Lis
             .valueStream()
             .filter(it -> it.has(1))
             .map(it -> actions.required(it.required(1).intValue()))
-            .filter(it -> !it.required("kind").stringValue().equals("throws"))
+            .filter(it -> !it.required("kind").stringValue().matches("throws|disputed"))
             .map(it -> it.required("title").stringValue());
     return new SavedTraceFile(graph, fields, titles.toList());
   }

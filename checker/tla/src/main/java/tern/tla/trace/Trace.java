@@ -40,6 +40,10 @@ public record Trace(
     this(file, line, head, steps, OptionalInt.empty());
   }
 
+  Trace withHead(TraceHeader other) {
+    return new Trace(file, line, other, steps, repeated, format);
+  }
+
   /// Whether the trace records states. If so, it records all of them, including the initial state.
   public boolean hasStates() {
     return !steps.isEmpty() && steps.getFirst().state() != null;

@@ -2,6 +2,7 @@ package tern.tla.trace;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -21,13 +22,25 @@ import tern.support.UserError;
 ///   none is named
 /// @param revision the [#REVISION] of Ceph's model that the trace was written for, or
 ///   [#NO_REVISION]
+/// @param config the configuration file of a spec, or null if it is the default one
+/// @param ending the line that says what goes wrong in the trace, or null if the file has none
 public record TraceHeader(
     @Nullable String model,
     @Nullable String protocol,
     List<String> repairs,
     SortedMap<String, String> set,
     @Nullable String violates,
-    int revision) {
+    int revision,
+    @Nullable String config,
+    @Nullable String ending) {
+  /// The beginning of a line that names a violation.
+  private static final String MARK = "✗ ";
+
+  private static final String BY_FILE = "The file reports: ";
+
+  /// The beginning of an ending that TLC has written.
+  static final String BY_TLC = "TLC reports: ";
+
   /// The current revision of Ceph's model. It rises with each release that corrects the model.
   public static final int REVISION = 8;
 
@@ -60,6 +73,17 @@ public record TraceHeader(
     set = ReadOnly.sorted(new TreeMap<>(set));
   }
 
+  /// Creates a header without a configuration file and without an ending.
+  public TraceHeader(
+      @Nullable String model,
+      @Nullable String protocol,
+      List<String> repairs,
+      SortedMap<String, String> set,
+      @Nullable String violates,
+      int revision) {
+    this(model, protocol, repairs, set, violates, revision, /* config= */ null, /* ending= */ null);
+  }
+
   /// Creates the header of a new trace. Only a trace of Ceph's model has a protocol and a revision.
   public TraceHeader(
       @Nullable String model,
@@ -68,6 +92,29 @@ public record TraceHeader(
       SortedMap<String, String> set,
       @Nullable String violates) {
     this(model, protocol, repairs, set, violates, protocol == null ? NO_REVISION : REVISION);
+  }
+
+  public TraceHeader withConfig(@Nullable String file) {
+    return new TraceHeader(model, protocol, repairs, set, violates, revision, file, ending);
+  }
+
+  /// Returns this header with the first line of a violation's report as its ending.
+  public TraceHeader withEnding(String headline) {
+    var text = headline.replaceFirst("^" + MARK + "(" + BY_FILE + ")?", "");
+    return new TraceHeader(model, protocol, repairs, set, violates, revision, config, text);
+  }
+
+  /// Returns the ending as the file's own word, for a reader who cannot confirm it.
+  public Optional<String> reportedEnding() {
+    return Optional.ofNullable(ending)
+        .map(it -> MARK + (it.startsWith(BY_TLC) ? "" : BY_FILE) + it);
+  }
+
+  /// Returns the lines for an ending that a replay has not shown; none if the file has no ending.
+  public List<String> unconfirmedEnding() {
+    return reportedEnding()
+        .map(it -> List.of(it, "  The replay has not confirmed this."))
+        .orElse(List.of());
   }
 
   /// Returns the command-line arguments that select this model, protocol, repairs and constants.

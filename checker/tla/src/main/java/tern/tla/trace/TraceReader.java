@@ -2,7 +2,6 @@ package tern.tla.trace;
 
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import tern.engine.text.Text;
 import tern.support.TextFiles;
@@ -18,10 +17,6 @@ public final class TraceReader {
   private static final int MAX_BYTES = 1 << 30;
 
   private static final Pattern STEP = Pattern.compile("\"action\"|\nState \\d");
-
-  private static final Pattern VERDICT =
-      Pattern.compile(
-          "(?m)(?:^|Error: )((?:Invariant|(?:Action p|Temporal p|P)ropert).{0,200}? violated|Deadlock reached)");
 
   /// The formats of a trace that needs a header, for an error message.
   static final String FORMATS =
@@ -70,7 +65,9 @@ public final class TraceReader {
   public static Trace parse(String file, String text, TraceSpec spec) {
     Trace trace = parseSteps(file, text, spec, FORMATS);
     checkForm(trace);
-    return trace;
+    return JsonSource.looksLikeTrace(text)
+        ? trace
+        : TlcEnding.of(text).map(it -> trace.withHead(trace.head().withEnding(it))).orElse(trace);
   }
 
   /// Throws [TraceFormatException] if a trace has too many steps to be replayed in this heap.
@@ -94,12 +91,6 @@ public final class TraceReader {
         : TlcTrace.parse(file, text, spec)
             .orElseThrow(
                 () -> new TraceFormatException(file, 1, "not a trace: expected " + formats));
-  }
-
-  /// Returns the line that says which violation TLC reports in `text`, if it reports one.
-  public static Optional<String> verdictOfTlc(String text) {
-    var verdict = VERDICT.matcher(text);
-    return verdict.find() ? Optional.of("✗ TLC reports: " + verdict.group(1)) : Optional.empty();
   }
 
   /// Whether `text` appears to be a trace in JSON, or to have the headings of TLC's states.

@@ -49,6 +49,11 @@ public record ExplainedTrace(
     return new ExplainedTrace(other, config, ownInvariants, behaviour, legend, ending);
   }
 
+  /// Returns the header of the trace's file.
+  TraceHeader headWithEnding() {
+    return ending.bad() ? head.withEnding(ending.headline()) : head;
+  }
+
   /// Returns a copy with another legend.
   public ExplainedTrace withLegend(List<String> lines) {
     return new ExplainedTrace(head, config, ownInvariants, behaviour, lines, ending);

@@ -50,7 +50,7 @@ final class ShiViz {
       return Optional.empty();
     }
     return switch (description.end()) {
-      case TraceEnd.Finite _ -> Optional.empty();
+      case TraceEnd.Finite _, TraceEnd.Disputed _ -> Optional.empty();
       case TraceEnd.Stays _ -> Optional.of("∞ from here on, nothing more happens");
       case TraceEnd.Repeats(int cycle) ->
           Optional.of("∞ steps " + (step - cycle + 1) + " to " + step + " repeat forever");

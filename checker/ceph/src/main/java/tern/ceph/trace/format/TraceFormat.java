@@ -56,7 +56,8 @@ public enum TraceFormat {
           Diagram.of(TraceDescription.of(trace.behaviour()), trace.legend(), trace.ending(), paper);
       case MERMAID -> Diagram.mermaid(TraceDescription.of(trace.behaviour()), trace.ending());
       case NDJSON ->
-          NdjsonTrace.write(trace.head(), trace.behaviour(), trace.behaviour().moves().isEmpty());
+          NdjsonTrace.write(
+              trace.headWithEnding(), trace.behaviour(), trace.behaviour().moves().isEmpty());
       case HTML -> NdjsonTrace.write(trace.head(), trace.behaviour(), /* withStates= */ true);
       case ITF -> itf(trace);
       case SHIVIZ -> ShiViz.of(trace.behaviour());
@@ -66,7 +67,7 @@ public enum TraceFormat {
 
   static String itf(ExplainedTrace trace) {
     return ItfTrace.write(
-        trace.head(), trace.behaviour(), TraceFile.SPEC.variables(), NamedCall::toString);
+        trace.headWithEnding(), trace.behaviour(), TraceFile.SPEC.variables(), NamedCall::toString);
   }
 
   @Override

@@ -197,8 +197,8 @@ public final class Course {
     }
   }
 
-  /// Returns the page's `lessons` and `graphs`. The graph of the course's own class is whole, for
-  /// free play, if it fits.
+  /// Returns the page's `lessons` and `graphs`. The graph of the course's own class comes first and
+  /// is whole, for free play, if it fits.
   public ObjectNode data() {
     var graphs = new LinkedHashMap<ClassTaskSolver, String>();
     classes.values().forEach(it -> graphs.put(it, it.json()));
@@ -206,7 +206,8 @@ public final class Course {
       var freePlay = classSolver(binding, /* place= */ "");
       try {
         freePlay.graph().addStart(List.of());
-        graphs.put(freePlay, freePlay.graph().json(binding.name(), UserPage.settings(binding)));
+        graphs.putFirst(
+            freePlay, freePlay.graph().json(binding.name(), UserPage.settings(binding)));
       } catch (TooLargeForPageException _) {
         // The lessons work without free play.
       }

@@ -48,7 +48,7 @@ record LessonFile(
         Arrays.fill(lines, below, list.end(), ""); // the values must not be parsed as Markdown
       }
     }
-    var sections = split(path, MarkdownTree.blocks(String.join("\n", lines)));
+    var sections = split(path, MarkdownTree.blocks(String.join("\n", lines)), settings);
     var found = new HashMap<String, UncheckedTask>();
     Lesson.Concept concept = null;
     for (var blocks : sections.subList(1, sections.size())) {
@@ -85,8 +85,12 @@ record LessonFile(
     return HEADINGS.get(PARTS.indexOf(part));
   }
 
-  /// Splits the blocks before the title and before each section's heading.
-  private static List<List<Node>> split(Path path, List<Node> blocks) {
+  /// Splits the blocks before the title and before each section's heading. A smaller heading begins
+  /// a task only if it has settings.
+  ///
+  /// @param settings the settings under each heading, by its line
+  private static List<List<Node>> split(
+      Path path, List<Node> blocks, Map<Integer, List<UncheckedTask.Entry>> settings) {
     if (blocks.isEmpty()
         || !(blocks.getFirst() instanceof Heading title)
         || MarkdownTree.plain(title).isBlank()
@@ -100,7 +104,7 @@ record LessonFile(
       if (block instanceof Heading it
           && (sections.isEmpty()
               || it.getLevel() <= 2
-              || PARTS.contains(key(it))
+              || !settings.getOrDefault(line(it), List.of()).isEmpty()
               || key(it).equals("concept"))) {
         sections.add(new ArrayList<>());
       }

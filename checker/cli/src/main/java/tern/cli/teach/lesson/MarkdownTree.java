@@ -18,6 +18,7 @@ import org.commonmark.node.Link;
 import org.commonmark.node.ListBlock;
 import org.commonmark.node.ListItem;
 import org.commonmark.node.Node;
+import org.commonmark.node.OrderedList;
 import org.commonmark.node.Paragraph;
 import org.commonmark.node.SoftLineBreak;
 import org.commonmark.node.StrongEmphasis;
@@ -97,6 +98,8 @@ public final class MarkdownTree {
       case Paragraph _ -> element(node, "p");
       case Heading _ -> element(node, "h");
       case BlockQuote _ -> element(node, "quote");
+      case OrderedList list when !Objects.equals(list.getMarkerStartNumber(), 1) ->
+          element(node, "olFrom", String.valueOf(list.getMarkerStartNumber()));
       case ListBlock _ -> element(node, node instanceof BulletList ? "ul" : "ol");
       case ListItem _ -> element(node, "li");
       default -> ofNodes(children(node));
