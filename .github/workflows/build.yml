@@ -16,12 +16,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/java-and-maven
       - run: checker/tern check cancel
       - run: mvn -B verify
 
@@ -32,12 +28,8 @@ jobs:
       # Error Prone runs inside Maven's JVM, which loads it again for each module.
       MAVEN_OPTS: -XX:+UseSerialGC -Xms2g -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=400m
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/java-and-maven
       - run: mvn -B -q -ntp -Pformat,spark,proof,studies spotless:check
       - run: mvn -B -q package -Pfull -Dmaven.javadoc.skip=false -DskipTests -Dpage.skip -Ddistribution.skip
 
@@ -46,10 +38,6 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 180
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-          cache: maven
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/java-and-maven
       - run: mvn -B verify -Pexhaustive

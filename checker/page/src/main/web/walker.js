@@ -193,7 +193,7 @@ export class Walker {
       if (action.kind === 'disputed') return 'The class and the spec disagree on this step. The cards show the state before it.';
       if (throws) return `It throws an exception.${isSame ? ' The cards show the state before this step, because its result is discarded.' : ''}`;
       if (fate) return `The message is ${fate}.`;
-      return ignored ? `${this.name(at)} ignores it: nothing changes.` : `${brief.join('; ') || otherwise}.`;
+      return ignored ? `${this.name(at)} ignores it: nothing changes.` : `${brief.join('; ') || otherwise}.`.replace(/…\.$/, '…');
     };
     return {
       n, title, label, chosen, at: this.name(at), sent: sent(says => says), ignored, throws, changes, reason: reason(),

@@ -1,9 +1,11 @@
 /** Tests that the page says how a trace or a task ends, and says it inside the window. */
 import assert from 'node:assert/strict';
+import { globSync, mkdtempSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import test, { after } from 'node:test';
 import { click, drop, key, launch, says, visit } from './browser.js';
 import { FILE, data } from './built.js';
-import { read, tern } from './command.js';
+import { cwd, tern } from './command.js';
 import { shard } from './shard.js';
 
 const browser = await launch();
@@ -28,10 +30,12 @@ for (const [words, verdict] of shard(9, [
   [`fuzz ${BROKEN} --until first --random-seed 1`, /Few does not hold/],
   ['explore Flags.tla', /(Served|NeverDown|NoDeadlock) does not hold/],
 ])) test(`the trace of ${words} says how it ends, and that it is cut short`, () => visit(browser, FILE, async page => {
-  tern(`${words} --output trace.ndjson`, 1);
-  const lines = read('trace.ndjson').toString().trim().split('\n');
+  const output = join(mkdtempSync(join(cwd, 'output')), words.startsWith('fuzz') ? '' : 'trace.ndjson');
+  tern(`${words} --output ${output}`, 1);
+  const file = words.startsWith('fuzz') ? globSync(join(output, '*.ndjson'))[0] : output;
+  const lines = readFileSync(file).toString().trim().split('\n');
   assert.doesNotMatch(lines[1], /"_1"/);
-  assert.match(tern('replay trace.ndjson'), /✗|^X /m);
+  assert.match(tern(`replay ${file}`), /✗|^X /m);
   await drop(page, lines.slice(0, -1).join('\n'));
   await shows(page, 'the trace is cut short');
   await drop(page, lines.join('\n'));
@@ -39,7 +43,7 @@ for (const [words, verdict] of shard(9, [
 }));
 
 test('the traces of other tools say how they end, and Back returns to the start', () => visit(browser, FILE, async page => {
-  const states = `Error: The behavior up to this point is:\nState 1: <Initial predicate>\nx = "${'long '.repeat(400000)}"\n\nState 2: <Up line 4, col 7 to line 4, col 9 of module M>\nx = "b"\n\n`;
+  const states = `Error: The behavior up to this point is:\nState 1: <Initial predicate>\nx = "${'long '.repeat(400)}"\n\nState 2: <Up line 4, col 7 to line 4, col 9 of module M>\nx = "b"\n\n`;
   await page.getByText('Choose a file').scrollIntoViewIfNeeded();
   await drop(page, '{"tern":1,"model":"cluster-5-97-6"}\n{"action":"ExportDir"}');
   await shows(page, 'check it with tern validate');

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static tern.cli.MainTest.tern;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +62,27 @@ class SourceFileTest {
 
     assertEquals(1, found.status(), found.err());
     assertTrue(explained.out().contains("Small does not hold"), explained.toString());
+  }
+
+  @Test
+  void theOneProtocolOfACompactSourceFileIsChecked() throws IOException {
+    var source = COUNTER.replace("package school.lab;", "").replace("Limit.VALUE", "3");
+    var found = tern("explore", write("Compact.java", source + "void main() {}"));
+    assertTrue(found.out().contains("Small does not hold after 3 steps"), found.toString());
+  }
+
+  @Test
+  void aClassWithPreviewFeaturesGetsTheOptionThatItNeeds() throws IOException {
+    var source =
+        write(
+            "Preview.java",
+            "class Preview { boolean small(long n) { return n instanceof int _; } }");
+    var release = String.valueOf(Runtime.version().feature());
+    var quiet = OutputStream.nullOutputStream();
+    ToolProvider.getSystemJavaCompiler()
+        .run(null, quiet, quiet, "-proc:none", "--enable-preview", "--source", release, source);
+    var refused = tern("explore", "Preview", "--class-path", directory.toString());
+    assertTrue(refused.err().contains("set TERN_OPTS=--enable-preview"), refused.toString());
   }
 
   @Test

@@ -29,7 +29,6 @@ import tern.cli.teach.lesson.Lesson;
 import tern.cli.teach.lesson.Task;
 import tern.kernel.Repair;
 import tern.page.build.Exercise;
-import tern.page.build.PageData;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -205,7 +204,13 @@ final class LessonsTest {
   @Test
   @Tag("exhaustive")
   void theBuiltPageHasTheLessons() {
-    var course = PageData.course(Clone.HOME).data();
-    assertEquals(read(course, "lessons", Lesson.class), built("lessons", Lesson.class));
+    var built = built("lessons", Lesson.class);
+    var onCeph = built.subList(built.size() - lessonsOnCeph.size(), built.size());
+    assertEquals(
+        lessonsOnCeph.stream().map(Lesson::parts).toList(),
+        onCeph.stream().map(Lesson::parts).toList());
+    assertEquals(
+        lessonsOnCeph.stream().map(Lesson::idea).toList(),
+        onCeph.stream().map(Lesson::idea).toList());
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Forbids the methods `intersect`, `diff` and `union` of vavr's sets. In vavr 1.0.1, those of
+/// Forbids the methods `intersect`, `diff` and `union` of vavr's sets. In vavr 1.1.0, those of
 /// `TreeSet` can throw, or return an unbalanced tree on which a later `remove` throws.
 ///
 /// The test reads the sources, so that it also covers the tests and the optional modules.

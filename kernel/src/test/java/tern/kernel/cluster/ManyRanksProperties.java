@@ -43,7 +43,7 @@ final class ManyRanksProperties {
     walk(exportAmong(ranks, new Rank(exporter), new Rank(importer)), random);
   }
 
-  /// In vavr 1.0.1, `TreeSet.intersect` corrupts the sets of bystanders of these two exports.
+  /// In vavr 1.1.0, `TreeSet.intersect` corrupts the sets of bystanders of these two exports.
   @Property(tries = 20, seed = "1")
   void anExportWhoseBystandersVavrCannotIntersectEnds(@ForAll long seed) {
     var random = new Random(seed);

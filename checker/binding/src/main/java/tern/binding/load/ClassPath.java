@@ -85,10 +85,12 @@ public record ClassPath(String text, List<Path> entries, List<Path> resources) {
       } catch (ClassNotFoundException _) {
         // Try again with the name of a nested class.
       } catch (UnsupportedClassVersionError e) {
-        throw new UserError(
-            "%s was compiled for a newer Java than the running Java %s"
-                .formatted(name, Runtime.version().feature()),
-            e);
+        var problem =
+            String.valueOf(e.getMessage()).contains("--enable-preview")
+                ? "uses preview features of Java; set TERN_OPTS=--enable-preview"
+                : "was compiled for a newer Java than the running Java "
+                    + Runtime.version().feature();
+        throw new UserError(name + " " + problem, e);
       } catch (NoClassDefFoundError e) {
         throw missing(name, e);
       } catch (LinkageError e) {

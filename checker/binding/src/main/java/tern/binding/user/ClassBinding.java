@@ -1,11 +1,13 @@
 package tern.binding.user;
 
+import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.binding.CommandResult;
 import tern.binding.FuzzTarget;
@@ -65,14 +67,28 @@ public final class ClassBinding extends UserBinding {
     return load(name, classPath, set, Limits.NONE.time());
   }
 
-  /// Loads a class, and gives up after `time` if its constructor or its definition hangs.
-  public static ClassBinding load(
-      String name, ClassPath classPath, SortedMap<String, String> set, Duration time) {
-    var type = classPath.load(name);
-    if (!NodeSystem.class.isAssignableFrom(type)) {
+  /// Returns a class, or else the one protocol that it declares. The class of a compact source file
+  /// cannot be a protocol itself.
+  private static Class<?> protocolIn(String name, Class<?> type) {
+    if (NodeSystem.class.isAssignableFrom(type)) {
+      return type;
+    }
+    var declared =
+        Stream.of(type.getDeclaredClasses())
+            .filter(it ->
+                NodeSystem.class.isAssignableFrom(it) && !Modifier.isAbstract(it.getModifiers()))
+            .toList();
+    if (declared.size() != 1) {
       throw new UserError(
           name + " is not a protocol: it must implement StateMachine or NodeSystem");
     }
+    return declared.getFirst();
+  }
+
+  /// Loads a class, and gives up after `time` if its constructor or its definition hangs.
+  public static ClassBinding load(
+      String name, ClassPath classPath, SortedMap<String, String> set, Duration time) {
+    var type = protocolIn(name, classPath.load(name));
     var watchdog = new Watchdog(time);
     var protocol =
         (NodeSystem<?, ?, ?, ?>) watchdog.call(() -> ProtocolFactory.create(name, type, set));

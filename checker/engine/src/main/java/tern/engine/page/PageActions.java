@@ -81,7 +81,9 @@ final class PageActions<N, M, E> {
   }
 
   private List<String> changes(String name, N before, N after) {
-    return changesByValues.computeIfAbsent(
+    // The value of a single node is a whole state, and so does not recur.
+    var known = cards.headers().size() == 1 ? new HashMap<Object, List<String>>() : changesByValues;
+    return known.computeIfAbsent(
         List.of(name, before, after),
         _ ->
             Differences.ofVariable(name, before, after).stream().map(NodeFields::limited).toList());

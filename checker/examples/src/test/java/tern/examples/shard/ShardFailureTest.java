@@ -80,9 +80,9 @@ final class ShardFailureTest {
                 = Freeze
            2  Write
                 nearest: GiveUp
-                nearest: Write
+                   then: Write
         """
-            .split("\\.\\.\\.");
+            .split("\\.\\.\\.", -1);
     assertTrue(String.valueOf(error.getMessage()).startsWith(expected[0].strip()), error::toString);
     assertTrue(
         String.valueOf(error.getCause()).endsWith(expected[1].stripTrailing()), error::toString);

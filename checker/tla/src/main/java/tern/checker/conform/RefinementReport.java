@@ -163,9 +163,10 @@ final class RefinementReport<S, E> {
       lines.add("%4s  %s".formatted(i, i == 0 ? "the initial state" : event(i)));
       var label = i == last ? lastLabel : "=";
       if (behaviour != null) {
-        calls
-            .getOrDefault(i, List.of("no step"))
-            .forEach(it -> lines.add("        %s %s".formatted(label, it)));
+        for (var call : calls.getOrDefault(i, List.of("no step of the spec"))) {
+          lines.add("        %s %s".formatted(label, call));
+          label = label.equals("=") ? label : "   then:";
+        }
       }
     }
     return lines;

@@ -86,7 +86,7 @@ final class RefinementRun<S, E> {
       var _ = walks.requireHolds();
     }
     var warnings = new ArrayList<>(walks.judgement().warnings());
-    unusedActions("take more steps, or add it to the class").ifPresent(warnings::add);
+    unusedActions("fuzz longer, or add it to the class").ifPresent(warnings::add);
     return pass("%,d random", warnings, walks.notes());
   }
 
@@ -169,7 +169,7 @@ final class RefinementRun<S, E> {
   private Optional<Warning> unusedActions(String remedy) {
     var unused = explainer.tally.unusedActions().stream().filter(it -> !skips.covers(it)).toList();
     var text =
-        "no step of the class is explained by %s; %s"
+        "the checked steps never needed %s, so any code for that is untested; %s"
             .formatted(
                 String.join(", ", unused),
                 unused.size() == 1 ? remedy : remedy.replace(" it ", " them "));

@@ -1,6 +1,7 @@
 package tern.checker.conform;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -223,8 +224,13 @@ public final class SameGraph<S, E> {
             ? ""
             : TraceFiles.save(
                 protocol, properties, path, MismatchLine.end(mismatch), result.conclusion(sides));
-    var headline = Plain.of(MismatchLine.of(mismatch, Unmatched.NONE));
-    return new AssertionError((headline + "\n" + advice).strip(), new Diagram(result.text(sides)));
+    var lines = new ArrayList<>(result.text(sides).lines().toList());
+    var headline =
+        result.graphs() instanceof Outcome.Different
+            ? Plain.of(MismatchLine.of(mismatch, Unmatched.NONE))
+            : lines.removeFirst(); // it names the spec's violation
+    return new AssertionError(
+        (headline + "\n" + advice).strip(), new Diagram(String.join("\n", lines)));
   }
 
   SpecComparison<S, E> comparison() {

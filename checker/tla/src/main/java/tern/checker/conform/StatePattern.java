@@ -45,7 +45,7 @@ record StatePattern(Fn variables, List<String> hidden) {
     return switch (value) {
       case SetOf set -> refuseAny(set.elements(), "a set", variable);
       case Fn function ->
-          refuseAny(function.keys(), "a key", variable) | hasAny(function.values(), variable);
+          refuseAny(function.keys(), "a key", variable) || hasAny(function.values(), variable);
       case Tuple tuple -> hasAny(tuple.elements(), variable);
       default -> value.equals(ANY);
     };

@@ -2,16 +2,15 @@ package tern.checker.conform;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Bounded;
 import tern.engine.system.PropertyGuard;
@@ -57,10 +56,11 @@ final class Witnesses<S> {
     }
 
     List<StatePattern> patterns() {
-      return Stream.iterate(this, Objects::nonNull, it -> it.before)
-          .map(it -> it.pattern)
-          .toList()
-          .reversed();
+      var patterns = new ArrayList<StatePattern>();
+      for (Visit it = this; it != null; it = it.before) {
+        patterns.add(it.pattern);
+      }
+      return patterns.reversed();
     }
 
     /// Whether the next state can be explained from this one.

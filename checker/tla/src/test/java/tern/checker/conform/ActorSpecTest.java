@@ -127,7 +127,7 @@ final class ActorSpecTest {
         7,
         SameGraph.of(new Poll(0), module).variables(ActorSpecTest::variables).require().states());
     var deaf = SameGraph.of(new Poll(2), module).variables(ActorSpecTest::variables);
-    var message = assertThrows(AssertionError.class, deaf::require) + "";
+    var message = Failures.text(assertThrows(AssertionError.class, deaf::require));
     var story =
         """
            1  voter2: Vote

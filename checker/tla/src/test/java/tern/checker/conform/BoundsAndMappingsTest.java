@@ -84,7 +84,7 @@ final class BoundsAndMappingsTest {
   }
 
   private static void assertFails(SameGraph<?, ?> comparison, String story) {
-    var message = assertThrows(AssertionError.class, comparison::require) + "";
+    var message = Failures.text(assertThrows(AssertionError.class, comparison::require));
     assertTrue(message.contains(story), message);
   }
 

@@ -83,7 +83,7 @@ final class EvaluatedComparisonTest {
   }
 
   private static void assertFails(String expected, Runnable comparison) {
-    var text = String.valueOf(assertThrows(AssertionError.class, comparison::run).getMessage());
+    var text = Failures.text(assertThrows(AssertionError.class, comparison::run));
     assertTrue(text.contains(expected), text);
   }
 

@@ -123,13 +123,13 @@ final class OrderedStateTest {
         """;
     var module = Files.writeString(directory.resolve("Calls.tla"), spec);
     var same = SameGraph.of(new Counting(), module).variables(it -> Map.of("idle", it.idle));
-    var text = assertThrows(AssertionError.class, same::require).toString();
+    var text = Failures.text(assertThrows(AssertionError.class, same::require));
     assertTrue(text.contains("Counted.calls") && text.contains("equal-values"), text);
   }
 
   @Test
   void aClassThatReadsTheOrderDiffersFromASpecWithSets() {
-    var text = assertThrows(AssertionError.class, () -> compare(Set::head, false)).toString();
+    var text = Failures.text(assertThrows(AssertionError.class, () -> compare(Set::head, false)));
     assertTrue(text.contains("Ask(2)") && text.contains("Serve"), text);
   }
 

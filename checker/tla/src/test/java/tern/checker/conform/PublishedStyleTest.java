@@ -142,6 +142,7 @@ final class PublishedStyleTest {
         List.of(
             "Small.cfg:4: SYMMETRY Mirror was left out: all states were compared and checked, also symmetric ones",
             "Small.cfg:5: VIEW Boxes was left out: states were compared and checked by all their variables",
+            "the component towns sets no constant, since Towns differs from it in case",
             "in the spec, the record Card is [mtype |-> \"1a\"]",
             "in the spec, the record Packet is [mtype |-> \"2a\", weight |-> weight]",
             "in the spec, the record Parcel is <<town, weight>>",
@@ -176,7 +177,8 @@ final class PublishedStyleTest {
   @Test
   @Tag("exhaustive")
   void aDifferenceInCaseIsPointedOut() {
-    var message = assertThrows(AssertionError.class, comparison(Capital.values(), 0)::require) + "";
+    var message =
+        Failures.text(assertThrows(AssertionError.class, comparison(Capital.values(), 0)::require));
     assertTrue(
         message.contains("\"east\" in the spec and \"EAST\" in the class differ only in case"),
         message);

@@ -130,7 +130,7 @@ final class RefinesOracleTest {
       add.accept(state.apply(random.nextInt(STATES)), state.apply(random.nextInt(STATES)));
     }
     IntUnaryOperator bits =
-        first -> spec[first] | spec[first + 1] << STATES | spec[first + 2] << 2 * STATES;
+        first -> spec[first] | spec[first + 1] << STATES | spec[first + 2] << (2 * STATES);
     var lists = new HashMap<State, List<State>>();
     successors.forEach((from, to) -> lists.put(from, List.copyOf(to)));
     var initial = members(begins).mapToObj(state).distinct().toList();
@@ -165,7 +165,8 @@ final class RefinesOracleTest {
               .ints(STATES, 0, STATES)
               .map(it -> 1 << it | (random.nextBoolean() ? 1 << random.nextInt(STATES) : 0))
               .toArray();
-      var kernel = kernel(random, spec, 1 << random.nextInt(STATES) | 1 << random.nextInt(STATES));
+      int firstStart = 1 << random.nextInt(STATES);
+      var kernel = kernel(random, spec, firstStart | 1 << random.nextInt(STATES));
       int steps = 1 + random.nextInt(3);
       var test =
           Refines.of(kernel, MODULE)

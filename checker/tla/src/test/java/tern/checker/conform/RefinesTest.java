@@ -160,7 +160,7 @@ final class RefinesTest {
            1  Vote(1)
                 = Vote with v = 1
            2  Decide
-                nearest: no step
+                nearest: no step of the spec
           decided is FALSE in the spec, and TRUE in the class
           Decide is disabled: Poll.tla:7  votes # {v}  is false for v = 1 in votes, where votes = {1}, {v} = {1}\
         """,
@@ -173,7 +173,7 @@ final class RefinesTest {
   void anActionThatExplainsNothingMustBeSkipped() {
     assertFails(
         refines(Style.IDLE),
-        "Not decided: no step of the class is explained by Decide",
+        "Not decided: the checked steps never needed Decide",
         ".skip(\"Decide\")");
     assertEquals(List.of(), refines(Style.IDLE).skip("Decide").require().notes());
     assertThrows(InvalidProtocolException.class, refines(Style.IDLE).skip("Decides")::require);

@@ -181,7 +181,7 @@ final class SpecComparisonTest {
             """,
             "");
     var failure = assertThrows(AssertionError.class, SameGraph.of(count(1), module)::require);
-    assertTrue(failure.toString().contains("x: spec 2, class 1"), failure::toString);
+    assertTrue(Failures.text(failure).contains("x: spec 2, class 1"), failure::toString);
   }
 
   @Test
@@ -189,11 +189,13 @@ final class SpecComparisonTest {
   void aViolatedInvariantOfTheSpecIsShownBesideALaterDifference() throws IOException {
     assertEquals(
         """
+        Step 4, Inc, is allowed only by the class
         Count and Count.tla differ, after 3 equal states
            1  Inc
            2  Inc
            3  Inc
         Then only the class allows Inc.
+          Count.tla:4  x < 3  is false where x = 3
         Low is violated in the spec.
         From the initial state x = 0:
            1  Inc
@@ -224,7 +226,7 @@ final class SpecComparisonTest {
   void aChangeOfASetNamesWhatItGainsAndLoses() throws IOException {
     var module = spec("Inc == x' = {1, 2}\nSpec == x = {0, 1} /\\ [][Inc]_x", "");
     var sets = SameGraph.of(count(1), module).variables(it -> Map.of("x", Set.of(0, 1 + it.x())));
-    var message = assertThrows(AssertionError.class, sets.withoutNames()::require) + "";
+    var message = Failures.text(assertThrows(AssertionError.class, sets.withoutNames()::require));
     assertTrue(message.contains("• x gains 2\n      • x loses 0\n"), message);
   }
 
@@ -240,7 +242,8 @@ final class SpecComparisonTest {
   @Tag("exhaustive")
   void anEndlessClassShowsItsFirstDifference() throws IOException {
     var message = failure(count(Integer.MAX_VALUE), spec(UP_TO_THREE.replace("3", "1500"), ""));
-    assertTrue(message.startsWith("Count and Count.tla differ, after 1,500 equal states"));
+    assertTrue(message.startsWith("Step 1501, Inc, is allowed only by the class\n"));
+    assertTrue(message.contains("Count and Count.tla differ, after 1,500 equal states"));
     assertTrue(message.contains("1500  Inc\nThen only the class allows Inc.\n"));
   }
 
@@ -259,16 +262,19 @@ final class SpecComparisonTest {
     var module = spec(UP_TO_THREE.replace("x = 0", "x \\in {0, 2, 7}"), "");
     assertEquals(
         """
+        The initial states differ
         Count and Count.tla differ, after 0 equal states
         Only the spec begins with x = 7.
         """,
         failure(new Count(new Inc(), List.of(0, 2), 3, List.of()), module));
     assertEquals(
         """
+        Step 2, Inc, is allowed only by the class
         Count and Count.tla differ, after 4 equal states
         From the initial state x = 2:
            1  Inc
         Then only the class allows Inc.
+          Count.tla:4  x < 3  is false where x = 3
         """,
         failure(new Count(new Inc(), List.of(0, 2, 7), 4, List.of()), module));
   }
@@ -278,6 +284,7 @@ final class SpecComparisonTest {
   void aSpecWithoutAnInitialStateDiffers() throws IOException {
     assertEquals(
         """
+        The initial states differ
         Count and Count.tla differ, after 0 equal states
         Only the class begins with x = 0.
         The spec has no initial state.
@@ -368,7 +375,7 @@ final class SpecComparisonTest {
         UP_TO_THREE + "Small == 3 > 2 => [](x < 2)\nStays == [](x = 1 => [](x = 1))\n";
     var small = SameGraph.of(count(3), spec(definitions, "PROPERTY Small"));
     var replayed = assertThrows(AssertionError.class, () -> small.replay(100, 1));
-    assertTrue(replayed.toString().contains("Small is violated"), replayed::toString);
+    assertTrue(Failures.text(replayed).contains("Small is violated"), replayed::toString);
     var required = assertThrows(AssertionError.class, small::require);
     assertTrue(required.toString().contains("Error: Small is violated"), required::toString);
     var stays = SameGraph.of(count(3), spec(definitions, "PROPERTY Stays"));

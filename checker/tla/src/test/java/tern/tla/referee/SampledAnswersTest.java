@@ -125,7 +125,7 @@ final class SampledAnswersTest {
     var failure = assertThrows(AssertionError.class, () -> spec.cover(Forgetful::new, 1));
 
     assertTrue(
-        failure.getMessage().contains("Double: 0 in the spec, 114 in the code"),
+        failure.toString().contains("Double: 0 in the spec, 114 in the code"),
         failure.getMessage());
   }
 }

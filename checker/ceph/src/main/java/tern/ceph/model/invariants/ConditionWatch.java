@@ -45,16 +45,22 @@ final class ConditionWatch {
 
   /// Looks for the conditions in a state in which the invariant holds.
   void watch(Cluster cluster) {
-    for (var condition : open) {
-      try {
-        if (evaluator.probe(condition.probe.arises(), cluster)) {
-          open.remove(condition);
-        } else if (!condition.isMissed && evaluator.probe(condition.probe.isMissed(), cluster)) {
-          condition.isMissed = true;
-        }
-      } catch (Undefined _) {
-        open.remove(condition); // it may have arisen
+    // The list would hold its lock throughout a call of removeIf.
+    open.stream().filter(it -> mayArise(it, cluster)).toList().forEach(open::remove);
+  }
+
+  /// Whether a condition arises in a state, or cannot be evaluated there. Notes if it is missed.
+  private boolean mayArise(Awaited condition, Cluster cluster) {
+    try {
+      if (evaluator.probe(condition.probe.arises(), cluster)) {
+        return true;
       }
+      if (!condition.isMissed && evaluator.probe(condition.probe.isMissed(), cluster)) {
+        condition.isMissed = true;
+      }
+      return false;
+    } catch (Undefined _) {
+      return true;
     }
   }
 

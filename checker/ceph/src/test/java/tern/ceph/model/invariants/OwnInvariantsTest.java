@@ -208,7 +208,7 @@ final class OwnInvariantsTest {
                       "Early", Question.Kind.INVARIANT, it -> wrong.holds("Early", it))));
 
       assertTrue(graph.verdicts().getFirst().holds());
-      var message = wrong.review().orElseThrow().getMessage();
+      var message = wrong.review().orElseThrow().toString();
       assertTrue(message.contains("the evaluator gives TRUE, and TLC gives FALSE"), message);
     }
   }

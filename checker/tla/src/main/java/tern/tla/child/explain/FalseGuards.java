@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -52,7 +51,7 @@ public final class FalseGuards {
   /// The choices of each branch that has passed all its guards, and each beginning of them.
   private final Set<List<?>> enabled = new HashSet<>();
 
-  private final Map<OpDefNode, List<String>> changed = new IdentityHashMap<>();
+  private final IdentityHashMap<OpDefNode, List<String>> changed = new IdentityHashMap<>();
   private final ITool tool;
   private int formulas;
 
