@@ -58,25 +58,28 @@ public final class HeadJson {
               + ": this release of Tern reads format "
               + VERSION);
     }
-    JsonMember model = members.get("model");
-    JsonMember config = members.get("config");
-    String ending = text(members, "ending");
+    String ending = anyText(members, "ending");
     JsonMember repairs = members.get("repairs");
     JsonMember revision = members.get("revision");
     return new TraceHeader(
-        model == null ? null : model.fileName(),
+        anyText(members, "model"),
         protocol(members.get("protocol")),
         repairs == null ? List.of() : repairs.texts("a repair", "repairs"),
         set(members.get("set")),
         text(members, "violates"),
         revision == null ? TraceHeader.NO_REVISION : revision.number(Integer.MAX_VALUE),
-        config == null ? null : config.fileName(),
+        anyText(members, "config"),
         ending == null ? null : Plain.of(ending));
   }
 
   private static @Nullable String text(Map<String, JsonMember> members, String name) {
     JsonMember member = members.get(name);
     return member == null ? null : member.text();
+  }
+
+  private static @Nullable String anyText(Map<String, JsonMember> members, String name) {
+    JsonMember member = members.get(name);
+    return member == null ? null : member.anyText();
   }
 
   /// Returns the name of the protocol that a header selects, in its canonical spelling, or null if

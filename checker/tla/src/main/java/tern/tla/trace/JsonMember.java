@@ -58,9 +58,8 @@ record JsonMember(String file, int line, String name, JsonTree value) {
     return value.isNull() ? null : text(value, name);
   }
 
-  /// Returns the value as a file name, which may contain any character, or null if it is JSON's
-  /// null.
-  @Nullable String fileName() {
+  /// Returns the value as a string of any length and any characters, or null if it is JSON's null.
+  @Nullable String anyText() {
     if (!value.isNull() && !value.isString()) {
       throw error("expected a string for " + name + ", found " + brief(value));
     }

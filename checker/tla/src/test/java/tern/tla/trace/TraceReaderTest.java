@@ -16,6 +16,14 @@ final class TraceReaderTest {
   }
 
   @Test
+  void anEndingOfAnyLengthIsReadBackOnOneLine() {
+    var message = "x".repeat(5000);
+    var head = HeadJson.read("t", "{}").withEnding("✗ two\nlines " + message);
+    assertEquals(
+        "two\\u000alines " + message, HeadJson.read("t", HeadJson.write(head).toString()).ending());
+  }
+
+  @Test
   void theHeapLimitsTheStepsAndTheSize() {
     assertEquals(STEP.repeat(1024), read(STEP.repeat(1024)));
     for (var text : new String[] {STEP.repeat(1025), " ".repeat((1 << 20) + 1)}) {

@@ -118,7 +118,7 @@ final class JsonTraceTest {
       textBlock =
           """
           "repair":["MatchCancel"]      | the header has no key repair, did you mean repairs?
-          "bounds":{"MaxPins":2}        | the header has no key bounds; valid keys: tern, model, protocol, repairs, set, violates, revision, repeated
+          "bounds":{"MaxPins":2}        | the header has no key bounds; valid keys: tern, model, protocol, repairs, set, violates, revision, config, ending, steps, repeated
           "violates":"A","violates":"B" | "violates" occurs twice
           "violates":3                  | expected a string for violates, found 3
           "violates":"\\u001b[31m"      | not a valid name for violates: ?[31m

@@ -54,7 +54,7 @@ final class TraceFormatTest {
     String itf = TraceFormat.ITF.text(account, "", Paper.PLAIN);
     assertTrue(itf.contains("\"lastTid\":{\"#bigint\":\"1\"}"), "as Apalache has integers");
     Trace read = TraceFile.parse("t", itf);
-    assertEquals(account.head(), read.head());
+    assertEquals(account.head().withEnding(account.ending().headline()), read.head());
     assertEquals(account.behaviour().last(), read.steps().getLast().state());
   }
 
