@@ -137,7 +137,7 @@ final class FuzzSpecTest {
     var command = "validate TMP/walk.ndjson --spec TMP/Work.tla";
     MainTest.tern(0, command, directory);
     var log = directory.resolve("walk.ndjson");
-    Files.writeString(log, Files.readString(log).replaceFirst("\"_1\":\\d+", "\"_1\":101"));
+    Files.writeString(log, Files.readString(log).replaceFirst("\"n\":\\d+", "\"n\":101"));
     var rejected = MainTest.tern(1, command, directory);
     assertTrue(rejected.out().contains("Spend(101) is not enabled"), rejected.toString());
   }

@@ -183,13 +183,13 @@ final class PageGraphTest {
   void valuesAreShortAndVisible() {
     record State(Optional<Set<Integer>> some, Optional<Integer> none, String odd, String big) {}
     var state =
-        new State(Optional.of(Set.of(3, 1, 2)), Optional.empty(), "\"</b>\n", "😀".repeat(400));
+        new State(Optional.of(Set.of(3, 1, 2)), Optional.empty(), "\"</b>\n", "😀".repeat(10_100));
     assertEquals(
         Map.of(
             "Machine.some", "{1, 2, 3}",
             "Machine.none", "none",
             "Machine.odd", "\"</b>\\u000a",
-            "Machine.big", "😀".repeat(299) + "…"),
+            "Machine.big", "😀".repeat(9_999) + "…"),
         whole(new Machine<>(state, _ -> List.of())).states.getFirst());
   }
 

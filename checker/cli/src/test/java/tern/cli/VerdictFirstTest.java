@@ -206,7 +206,7 @@ final class VerdictFirstTest {
         "\\A a, b, c \\in 1..10000 : a + b + c > r",
         "Len([a \\in 1..900 |-> [b \\in 1..900 |-> [c \\in 1..900 |-> r]]]) > 0"
       })
-  void aProbeThatHangsOrExhaustsTlcLeavesTheVerdictOfAnOwnInvariant(String costly)
+  void aCostlyConditionThatNeverArisesLeavesTheVerdictOfAnOwnInvariant(String costly)
       throws Exception {
     Files.writeString(
         directory.resolve("Mine.tla"),
@@ -221,7 +221,7 @@ final class VerdictFirstTest {
         directory.resolve("Mine.cfg"),
         "SPECIFICATION Spec CONSTANTS Shape = \"one\" MaxExports = 1 INVARIANT Guarded");
     var text = withOption("-Dtern.tlc.options=-Xmx100m", 0, "explore Mine.cfg --protocol sound");
-    assertHas("Guarded", text);
-    assertFalse(text.contains("Mine.tla:3"), text);
+    assertHas("Guarded holds in every state.", text);
+    assertHas("Mine.tla:3:32: a part of Guarded is vacuous", text);
   }
 }
