@@ -111,6 +111,7 @@ final class StabilityTest {
         var lines = block.content().lines().map(String::strip).collect(toSet());
         block
             .excerptOf()
+            .filter(file -> file.endsWith(".java"))
             .filter(TERNS_CODE.asMatchPredicate().negate())
             .ifPresent(file -> shown.merge(HOME.resolve(file), lines::contains, Predicate::or));
       }
