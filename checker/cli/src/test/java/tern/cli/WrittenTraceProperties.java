@@ -83,8 +83,11 @@ final class WrittenTraceProperties {
       var diagram = tern(0, "explain " + trace);
       assertTrue(diagram.contains("✗ " + invariant + " does not hold at the end"), diagram);
     }
+    // `find` reports no violation, so only `explain` gives the trace an ending.
+    var ending = "\"ending\":\"%s does not hold at the end\",".formatted(invariant);
     assertEquals(
-        Files.readString(directory.resolve("found.ndjson")),
+        Files.readString(directory.resolve("found.ndjson"))
+            .replaceFirst("\"steps\":", ending + "$0"),
         tern(0, "explain TMP/found.ndjson --format ndjson"));
   }
 }

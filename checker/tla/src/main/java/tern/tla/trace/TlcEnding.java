@@ -14,9 +14,10 @@ final class TlcEnding {
       Pattern.compile(
           "(?m)(?:^|Error: )((?:Invariant|(?:Action p|Temporal p|P)ropert).{0,200}? violated|Deadlock reached)");
 
-  /// The lines with which a search or a simulation ends.
+  /// The lines with which a search, a simulation or a lasso ends.
   private static final Pattern CLOSING =
-      Pattern.compile("(?m)^(?!.*Progress\\().*states generated|Finished in ");
+      Pattern.compile(
+          "(?m)^(?!.*Progress\\().*states generated|Finished in |Back to state|: Stuttering");
 
   private TlcEnding() {}
 
