@@ -80,7 +80,8 @@ final class RandomFormulasTest {
       assertEquals("", String.join("\n\n", comparison.differences.values()));
       assertTrue(refused.size() * 50 < sound.size(), () -> String.join("\n\n", refused));
       if (seed == 1) {
-        assertEquals(List.of(), missingForms(comparison.resolved));
+        // TLA+ has no way to write ATTEMPT.
+        assertEquals(List.of(Primitive.ATTEMPT), missingForms(comparison.resolved));
       }
     }
   }
