@@ -87,7 +87,7 @@ final class RefinementRun<S, E> {
     }
     var warnings = new ArrayList<>(walks.judgement().warnings());
     unusedActions("fuzz longer, or add it to the class").ifPresent(warnings::add);
-    return pass("%,d random", warnings, walks.notes());
+    return pass("%s random", warnings, walks.notes());
   }
 
   /// Explains each step from each pair of a state and its witness.
@@ -128,7 +128,7 @@ final class RefinementRun<S, E> {
       }
     }
     subject.requireUnchanged();
-    return pass("all %,d", doubtsOfSearch(goals), boundNote());
+    return pass("all %s", doubtsOfSearch(goals), boundNote());
   }
 
   private void requireOwnProperties(Subject subject, SchedulePrefix steps) {
@@ -210,7 +210,7 @@ final class RefinementRun<S, E> {
     var notes = new ArrayList<>(comparison.notes);
     notes.addAll(judged(all));
     var result = explainer.tally.result(skips, notes);
-    var count = Text.format(scope, result.steps());
+    var count = scope.formatted(Text.format("%,d", result.steps()));
     System.err.println(
         Plain.of(
             "%s explains %s steps of %s. That shows safety only, and not that the class makes progress."
