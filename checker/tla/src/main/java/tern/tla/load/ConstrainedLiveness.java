@@ -2,7 +2,9 @@ package tern.tla.load;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -14,14 +16,12 @@ import tern.tla.wire.PropertyShape;
 import tern.tla.wire.Remark;
 
 /// Finds out whether liveness holds only because no fair behaviour to which it applies stays within
-/// a spec's constraints. TLC checks a probe: a property that every such behaviour violates.
+/// a spec's constraints. If that is not so, one run of TLC on a [PremiseProbe] shows it.
 public final class ConstrainedLiveness {
-  /// The name of the probe that applies to every behaviour.
-  private static final String IMPOSSIBLE = "TernImpossible";
-
   private final SpecEvaluator spec;
   private final Duration time;
   private final long start = System.nanoTime();
+  private final Map<List<String>, Answer> answers = new HashMap<>();
 
   private ConstrainedLiveness(SpecEvaluator spec, Duration time) {
     this.spec = spec;
@@ -38,38 +38,29 @@ public final class ConstrainedLiveness {
             .map(Remark::subject)
             .filter(holds)
             .toList();
-    if (names.isEmpty()) {
-      return List.of();
-    }
     var probes = new ConstrainedLiveness(spec, time);
-    var ofAll = probes.answer(IMPOSSIBLE);
-    return names.stream()
-        .flatMap(it -> doubt(it, "", ofAll).or(() -> probes.doubtAboutPremises(it)).stream())
-        .toList();
+    return names.isEmpty() || probes.answer(names) instanceof Answer.Violated
+        ? List.of()
+        : names.stream().flatMap(it -> probes.doubtAbout(it).stream()).toList();
   }
 
-  /// Returns a doubt if a premise is true within the constraints, but in no fair behaviour that
-  /// stays there.
-  private Optional<Warning> doubtAboutPremises(String property) {
-    int members =
+  private Optional<Warning> doubtAbout(String property) {
+    return doubt(property, "", answer(List.of()))
+        .or(() -> doubt(property, " that it applies to", answer(List.of(property))));
+  }
+
+  /// Returns the answer to the probe for the premises of these properties.
+  private Answer answer(List<String> properties) {
+    var withPremises =
         spec.shapes().stream()
-            .filter(it -> it.name().equals(property))
-            .mapToInt(PropertyShape::members)
-            .sum();
-    for (int i = 0; i < members; i++) {
-      var ofFair = answer(new PremiseProbe(property, i, /* isFair= */ true).name());
-      var ofAny = new PremiseProbe(property, i, /* isFair= */ false).name();
-      var doubt =
-          doubt(property, " that it applies to", ofFair)
-              .filter(_ -> !(answer(ofAny) instanceof Answer.Holds));
-      if (doubt.isPresent()) {
-        return doubt;
-      }
-    }
-    return Optional.empty();
+            .filter(it -> it.premises() > 0)
+            .map(PropertyShape::name)
+            .filter(properties::contains)
+            .toList();
+    return answers.computeIfAbsent(withPremises, it -> run(new PremiseProbe(it).name()));
   }
 
-  private Answer answer(String probe) {
+  private Answer run(String probe) {
     var left = time.minusNanos(System.nanoTime() - start);
     try (var check = new TemporalCheck(spec, List.of(probe), left)) {
       return Objects.requireNonNull(check.await(Long.MAX_VALUE).get(probe));
@@ -94,11 +85,11 @@ public final class ConstrainedLiveness {
   }
 
   static boolean isProbe(String property) {
-    return property.equals(IMPOSSIBLE) || PremiseProbe.named(property).isPresent();
+    return PremiseProbe.named(property).isPresent();
   }
 
-  /// Writes a module that adds a probe to `root`, and returns its file. The probe applies to every
-  /// behaviour, unless the child JVM replaces it as a [PremiseProbe].
+  /// Writes a module that adds a probe to `root`, and returns its file. Every behaviour violates
+  /// the formula, and the child JVM adds the demands on premises.
   static Path writeModule(Path directory, Path root, String probe) {
     var extended = String.valueOf(root.getFileName()).replaceFirst("\\.tla$", "");
     var file = directory.resolve("TernConstrained.tla");
@@ -109,10 +100,9 @@ public final class ConstrainedLiveness {
         ---- MODULE TernConstrained ----
         EXTENDS %s
         %s == []<>(ENABLED FALSE)
-        %s(TernPremise) == (TernPremise /\\ ENABLED TRUE) ~> ENABLED FALSE
         ====
         """
-            .formatted(extended, probe, PremiseProbe.OPERATOR));
+            .formatted(extended, probe));
     return file;
   }
 }

@@ -1,33 +1,27 @@
 package tern.tla.wire;
 
+import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/// A property that a behaviour violates if the premise of a `P ~> Q` is true in one of its states.
-/// Its name carries it to the child JVM.
+/// A property that TLC finds violated if a spec has a fair behaviour within its constraints, and
+/// each premise of a `P ~> Q` is true either in such a behaviour or nowhere. Its name carries it to
+/// the child JVM. Only the bundled TLC looks at the premises.
 ///
-/// @param property the name of the user's property
-/// @param member the index among the [members][PropertyShape#members] of that property
-/// @param isFair whether only fair behaviours count
-public record PremiseProbe(String property, int member, boolean isFair) {
-  /// The generated operator that leads from its argument to an impossible goal.
-  public static final String OPERATOR = "TernLeadsNowhere";
-
-  private static final Pattern NAME = Pattern.compile("TernProbe_(\\d{1,9})_(true|false)_(.+)");
+/// @param properties the names of the user's properties that have the premises
+public record PremiseProbe(List<String> properties) {
+  private static final String PREFIX = "TernProbe";
+  private static final String SEPARATOR = "_TernOf_";
 
   /// Returns the probe that has this [#name], if there is one.
   public static Optional<PremiseProbe> named(String name) {
-    var parts = NAME.matcher(name);
-    return parts.matches()
-        ? Optional.of(
-            new PremiseProbe(
-                parts.group(3),
-                Integer.parseInt(parts.group(1)),
-                Boolean.parseBoolean(parts.group(2))))
+    var parts = List.of(name.split(SEPARATOR, -1));
+    return parts.getFirst().equals(PREFIX)
+        ? Optional.of(new PremiseProbe(parts.subList(1, parts.size())))
         : Optional.empty();
   }
 
   public String name() {
-    return "TernProbe_" + member + "_" + isFair + "_" + property;
+    return properties.stream().map(SEPARATOR::concat).collect(Collectors.joining("", PREFIX, ""));
   }
 }

@@ -9,30 +9,18 @@ import tern.checker.value.ByteWriter;
 /// @param hasOtherSafety whether one is a safety property that no single state or step decides
 /// @param hasLiveness whether one has `<>`, `~>`, `WF` or `SF`, once negations are pushed inwards
 /// @param premises the number of conjuncts `P ~> Q`, as they are written
-/// @param members the number of these conjuncts, once quantifiers and operators are expanded
 public record PropertyShape(
-    String name,
-    boolean hasSafety,
-    boolean hasOtherSafety,
-    boolean hasLiveness,
-    int premises,
-    int members) {
+    String name, boolean hasSafety, boolean hasOtherSafety, boolean hasLiveness, int premises) {
   public void write(ByteWriter out) {
     out.writeString(name);
     out.writeBoolean(hasSafety);
     out.writeBoolean(hasOtherSafety);
     out.writeBoolean(hasLiveness);
     out.writeCount(premises);
-    out.writeCount(members);
   }
 
   public static PropertyShape read(ByteReader in) {
     return new PropertyShape(
-        in.readString(),
-        in.readBoolean(),
-        in.readBoolean(),
-        in.readBoolean(),
-        in.readCount(),
-        in.readCount());
+        in.readString(), in.readBoolean(), in.readBoolean(), in.readBoolean(), in.readCount());
   }
 }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.ByteWriter;
@@ -17,7 +18,6 @@ import tern.tla.child.tree.Formulas;
 import tern.tla.child.tree.TlcErrors;
 import tern.tla.wire.Fault;
 import tern.tla.wire.PropertyShape;
-import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.OpDefNode;
 import tlc2.tool.EvalControl;
 import tlc2.tool.ITool;
@@ -51,13 +51,7 @@ public final class TemporalProperties {
       boolean hasOtherSafety =
           conjuncts.stream().anyMatch(it -> !isEvaluated(it) && !it.form().isLiveness());
       boolean hasLiveness = conjuncts.stream().anyMatch(it -> it.form().isLiveness());
-      new PropertyShape(
-              name,
-              hasSafety,
-              hasOtherSafety,
-              hasLiveness,
-              premises(conjuncts).size(),
-              members(conjuncts).size())
+      new PropertyShape(name, hasSafety, hasOtherSafety, hasLiveness, premises(conjuncts).size())
           .write(out);
     });
   }
@@ -95,11 +89,11 @@ public final class TemporalProperties {
     }
   }
 
-  /// Returns the premise of one of a property's [members][PropertyShape#members], as the argument
-  /// of an operator.
-  public static Object premise(ITool tool, OpDefNode property, int index) {
-    var member = members(conjuncts(tool, property)).get(index);
-    return tool.getVal((ExprNode) member.test(), member.bound(), /* cachable= */ false);
+  /// Returns the premise of each `~>` of a property, and under `\A` of each of its members.
+  public static List<Predicate<TLCState>> premiseTests(ITool tool, OpDefNode property) {
+    return members(conjuncts(tool, property)).stream()
+        .<Predicate<TLCState>>map(it -> state -> isTrue(tool, it, /* from= */ null, state))
+        .toList();
   }
 
   private static List<Conjunct> members(List<Conjunct> conjuncts) {

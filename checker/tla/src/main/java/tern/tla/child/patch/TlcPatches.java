@@ -20,7 +20,7 @@ import java.util.zip.ZipOutputStream;
 
 /// Restores the meaning of TLA+ where the bundled TLC computes a wrong result, by inserting calls
 /// of repairs into its classes. A number in a repair's comment is that of an issue of
-/// tlaplus/tlaplus. Three further patches repair nothing: two insert [ProbeFormulas], and
+/// tlaplus/tlaplus. Five further patches repair nothing: four insert the [PremiseSearch], and
 /// [ConstantRepairs#level] shortens the start.
 ///
 /// This class runs in the parent JVM, and loads neither TLC nor the repairs.
@@ -28,6 +28,7 @@ public final class TlcPatches {
   private static final String VALUE = "tlc2/value/impl/";
   private static final String MODULE = "tlc2/module/";
   private static final String LIVENESS = "tlc2/tool/liveness/";
+  private static final String COMPONENT = LIVENESS + "LiveWorker.checkComponent";
   private static final String TOOL = "tlc2/tool/impl/Tool";
   private static final String EVAL_IN_ONE_STATE =
       "eval(Ltla2sany/semantic/SemanticNode;Ltlc2/util/Context;Ltlc2/tool/TLCState;Ltlc2/tool/coverage/";
@@ -64,11 +65,10 @@ public final class TlcPatches {
           result(LIVENESS + "TBPar.isLocallyConsistent", "LivenessRepairs.lacksFalse", 0),
           call(LIVENESS + "TableauNodePtrTable.getLoc", "grow(", "LivenessRepairs.keepSize"),
           call(LIVENESS + "Liveness.processLiveness", "simplify(", "LivenessRepairs.positive"),
-          call(LIVENESS + "Liveness.parseLiveness", "getTemporals(", "ProbeFormulas.fairness"),
-          call(
-              LIVENESS + "Liveness.parseLiveness",
-              "getImpliedTemporals(",
-              "ProbeFormulas.properties"),
+          call(LIVENESS + "LiveCheck.addNextState", "checkState(", "PremiseSearch.evaluate"),
+          call(LIVENESS + "LiveWorker.checkSccs", "makeNodePtrTbl(", "PremiseSearch.prepare", 0),
+          call(COMPONENT, "setErrFound(", "PremiseSearch.reports", 2, 3),
+          result(COMPONENT, "PremiseSearch.goesOn"),
           call(LIVENESS + "Liveness.astToLiveAppl", "hasRcd(", "LivenessRepairs.isApplied"),
           call(
               "tlc2/tool/impl/SpecProcessor.processConstantDefns",
