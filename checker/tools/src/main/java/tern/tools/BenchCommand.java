@@ -29,7 +29,7 @@ import tern.tools.bench.UserBench;
     description = {
       "Benchmarks TLC and the Java explorer on the same models.",
       "Also measures how the number of states grows with a bound, and the speed of users' protocols, specs and invariants.",
-      "A run takes about twenty minutes and needs an otherwise idle machine.",
+      "A run takes about half an hour and needs an otherwise idle machine.",
       "Exit code: 0 success; 2 bad input, or TLC and the explorer disagree.",
     },
     footerHeading = "%nExample:%n",
@@ -50,7 +50,7 @@ public final class BenchCommand implements ToolCommand {
   @Option(
       names = "--state-machine",
       description =
-          "Benchmark only state machines, actors, TLA+ specs and a user's invariant, which takes about fifteen minutes.")
+          "Benchmark only state machines, actors, TLA+ specs and a user's invariant, which takes about twenty minutes.")
   private boolean stateMachine;
 
   @Mixin private TlcOption tlc = new TlcOption();
