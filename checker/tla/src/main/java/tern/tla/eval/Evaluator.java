@@ -1,6 +1,9 @@
 package tern.tla.eval;
 
+import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 import tern.tla.eval.code.Chooser;
+import tern.tla.eval.code.Conditions;
 import tern.tla.eval.code.Env;
 import tern.tla.eval.code.Frame;
 import tern.tla.eval.code.Routes;
@@ -22,36 +25,33 @@ public final class Evaluator {
   }
 
   public Successors initialStates() {
-    return search(new Step[] {spec.init}, 0, 1, begin(new int[spec.width()]));
+    return search(spec.init, begin(new int[spec.width()]));
   }
 
   /// Returns the steps from a state, in the order of the next-state relation.
   public Successors successors(int[] state) {
-    return search(spec.actions, 0, spec.actions.length, begin(state));
+    return successors(state, /* routes= */ null);
   }
 
   /// Returns the steps of [one part][TranslatedSpec#actionCount] of the relation.
   public Successors successors(int[] state, int action) {
-    return search(spec.actions, action, action + 1, begin(state));
+    return search(spec.actions[action], begin(state));
   }
 
   /// Offers the steps of one part to a chooser, until it accepts one. Meanwhile the chooser must
   /// not use this evaluator.
   public void choose(int[] state, int action, Chooser chooser) {
-    var _ =
-        search(
-            spec.actions,
-            action,
-            action + 1,
-            frame.beginSearch(state, chooser, /* itsRoutes= */ null));
+    var _ = search(spec.actions[action], frame.beginSearch(state, chooser, /* itsRoutes= */ null));
   }
 
-  /// Returns the steps from a state, once for each route to them, and records these routes.
-  public Successors successors(int[] state, Routes routes) {
+  /// Returns the steps from a state. With `routes`, a step occurs once for each route to it, and
+  /// these routes are recorded.
+  public Successors successors(int[] state, @Nullable Routes routes) {
     Env env = frame.beginSearch(state, /* itsChooser= */ null, routes);
     try {
-      for (int i = 0; i < spec.actions.length; i++) {
-        var _ = routes.takeAlternative(i, spec.actions[i], env);
+      BitSet candidates = spec.preconditions.test(env);
+      for (int i = candidates.nextSetBit(0); i >= 0; i = candidates.nextSetBit(i + 1)) {
+        var _ = frame.take(i, spec.actions[i], env);
       }
     } catch (ArithmeticException | StackOverflowError failure) {
       throw undefined(failure);
@@ -63,11 +63,9 @@ public final class Evaluator {
     return frame.beginSearch(state, /* itsChooser= */ null, /* itsRoutes= */ null);
   }
 
-  private Successors search(Step[] actions, int from, int to, Env env) {
+  private Successors search(Step step, Env env) {
     try {
-      for (int i = from; i < to; i++) {
-        var _ = actions[i].run(env);
-      }
+      var _ = step.run(env);
     } catch (ArithmeticException | StackOverflowError failure) {
       throw undefined(failure);
     }
@@ -92,6 +90,14 @@ public final class Evaluator {
     return test(action, frame.enter(from, to));
   }
 
+  private static BitSet test(Conditions formulas, Env env) {
+    try {
+      return formulas.test(env);
+    } catch (ArithmeticException | StackOverflowError failure) {
+      throw undefined(failure);
+    }
+  }
+
   private static boolean test(Code formula, Env env) {
     try {
       return formula.expr.test(env);
@@ -107,6 +113,16 @@ public final class Evaluator {
     } catch (ArithmeticException | StackOverflowError failure) {
       throw undefined(failure);
     }
+  }
+
+  /// Returns the positions of those among some predicates that hold in a state.
+  public BitSet truths(Conditions predicates, int[] state) {
+    return test(predicates, frame.enter(state));
+  }
+
+  /// Returns the positions of those among some actions that allow a step.
+  public BitSet truths(Conditions actions, int[] from, int[] to) {
+    return test(actions, frame.enter(from, to));
   }
 
   private static Undefined undefined(Throwable failure) {

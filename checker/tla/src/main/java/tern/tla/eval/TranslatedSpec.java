@@ -1,9 +1,11 @@
 package tern.tla.eval;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import tern.tla.eval.code.Conditions;
 import tern.tla.eval.code.Failure;
 import tern.tla.eval.code.Frame;
 import tern.tla.eval.code.Step;
@@ -40,6 +42,9 @@ public final class TranslatedSpec {
   final Step init;
   final Step[] actions;
 
+  /// A condition for each of the `actions`, which rules most of them out in most states.
+  final Conditions preconditions;
+
   private TranslatedSpec(ResolvedSpec spec) {
     this.spec = spec;
     this.pool = new Pool(spec.names());
@@ -49,6 +54,10 @@ public final class TranslatedSpec {
     this.parts = Actions.of(spec.next(), root, translator);
     this.actions =
         parts.stream().map(it -> translator.steps.search(it.code())).toArray(Step[]::new);
+    this.preconditions =
+        new Conditions(
+            parts.stream().map(it -> translator.steps.precondition(it.code())).toList(),
+            translator.caches);
   }
 
   /// Translates the initial predicate and the next-state relation.
@@ -87,6 +96,11 @@ public final class TranslatedSpec {
     } catch (StackOverflowError _) {
       return new Code(new Failure(TOO_DEEP));
     }
+  }
+
+  /// Combines formulas that are always tested together.
+  public synchronized Conditions together(Collection<Code> codes) {
+    return new Conditions(codes.stream().map(it -> it.expr).toList(), translator.caches);
   }
 
   /// Returns the number of parts that the next-state relation has, once it is split at `\/` and at

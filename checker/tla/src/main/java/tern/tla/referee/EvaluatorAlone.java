@@ -1,12 +1,14 @@
 package tern.tla.referee;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -18,6 +20,7 @@ import tern.tla.eval.Code;
 import tern.tla.eval.Evaluator;
 import tern.tla.eval.Numbering;
 import tern.tla.eval.TranslatedSpec;
+import tern.tla.eval.code.Conditions;
 import tern.tla.eval.code.Routes;
 import tern.tla.eval.code.Successors;
 import tern.tla.eval.value.Undefined;
@@ -37,7 +40,9 @@ public final class EvaluatorAlone {
   private final Evaluator evaluator;
   private final List<Code> constraints;
   private final Map<String, Code> formulas;
+  private final Conditions allFormulas;
   private final List<String> properties;
+  private final Conditions allProperties;
   private final IdentityHashMap<Formula, Code> codes = new IdentityHashMap<>();
   private final Map<Integer, ActionCall> actions = new HashMap<>();
 
@@ -61,7 +66,11 @@ public final class EvaluatorAlone {
     this.evaluator = translated.evaluator();
     this.constraints = spec.constraints().stream().map(translated::formula).toList();
     this.formulas = formulas;
-    this.properties = properties;
+    this.allFormulas = translated.together(formulas.values());
+    this.properties = resolved.properties().keySet().stream().filter(properties::contains).toList();
+    this.allProperties =
+        translated.together(
+            this.properties.stream().map(it -> code(safety(it).everyStep())).toList());
   }
 
   /// Translates a spec, with its invariants and some further operators.
@@ -93,29 +102,56 @@ public final class EvaluatorAlone {
   /// Returns the value of each invariant, constraint and further operator.
   public Map<String, Value> values(Value state) {
     int[] numbers = numbers(state);
+    var truths = truths(state);
     var values = new LinkedHashMap<String, Value>();
     formulas.forEach((name, code) ->
-        ifDefined(() -> numbering.value(evaluator.value(code, numbers)))
+        truths
+            .map(it -> Value.of(it.get(values.size())))
+            .or(() -> ifDefined(() -> numbering.value(evaluator.value(code, numbers))))
             .ifPresent(it -> values.put(name, it)));
     return values;
   }
 
+  /// Returns the positions of some formulas in the result of [#truths].
+  int[] positions(List<String> names) {
+    return names.stream().mapToInt(List.copyOf(formulas.keySet())::indexOf).toArray();
+  }
+
+  /// Returns the positions of the true ones among the [#values], if all of them are booleans.
+  Optional<BitSet> truths(Value state) {
+    int[] numbers = numbers(state);
+    return ifDefined(() -> evaluator.truths(allFormulas, numbers));
+  }
+
   /// Returns whether each `PROPERTY` allows a step, or without `from` an initial state.
   public Map<String, Boolean> properties(@Nullable Value from, Value to) {
+    boolean allHold = from != null && allowsStep(from, to);
     var truths = new LinkedHashMap<String, Boolean>();
-    resolved
-        .properties()
-        .forEach((name, safety) -> {
-          if (properties.contains(name)) {
-            int[] next = numbers(to);
-            ifDefined(() ->
-                    from == null
-                        ? evaluator.holds(code(safety.initially()), next)
-                        : evaluator.holds(code(safety.everyStep()), numbers(from), next))
-                .ifPresent(it -> truths.put(name, it));
-          }
-        });
+    for (var name : properties) {
+      int[] next = numbers(to);
+      ifDefined(() ->
+              from == null
+                  ? evaluator.holds(code(safety(name).initially()), next)
+                  : allHold || evaluator.holds(code(safety(name).everyStep()), numbers(from), next))
+          .ifPresent(it -> truths.put(name, it));
+    }
     return truths;
+  }
+
+  /// Whether every `PROPERTY` is known to allow a step.
+  boolean allowsStep(Value from, Value to) {
+    if (properties.isEmpty()) {
+      return true;
+    }
+    int[] before = numbers(from);
+    int[] after = numbers(to);
+    return ifDefined(() -> evaluator.truths(allProperties, before, after))
+        .filter(it -> it.cardinality() == properties.size())
+        .isPresent();
+  }
+
+  private ResolvedSpec.Safety safety(String property) {
+    return Objects.requireNonNull(resolved.properties().get(property));
   }
 
   /// Returns all steps from a state. A step occurs twice if two branches of an action allow it.

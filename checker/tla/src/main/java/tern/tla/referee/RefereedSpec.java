@@ -1,5 +1,7 @@
 package tern.tla.referee;
 
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +33,8 @@ public final class RefereedSpec {
   private final List<String> properties;
   private final boolean checksDeadlock;
   private final StateSample sample;
+  private final int[] predicatePositions;
+  private final int[] invariantPositions;
   private EvaluatorAlone own;
 
   /// The evaluator's answer to whether some formulas hold, from the best to the worst.
@@ -63,6 +67,8 @@ public final class RefereedSpec {
     this.checksDeadlock = spec.config().checksDeadlock();
     this.sample = new StateSample(sampleSize);
     this.own = EvaluatorAlone.of(spec, resolved, predicates);
+    this.predicatePositions = own.positions(predicates);
+    this.invariantPositions = own.positions(invariants);
   }
 
   /// Translates a spec. Empty if TLC must evaluate all of it.
@@ -100,26 +106,34 @@ public final class RefereedSpec {
     if (own.isFull()) {
       own = EvaluatorAlone.of(spec, resolved, predicates);
     }
-    var values = own.values(state);
     var found = own.steps(state);
+    var truths = own.truths(state);
     var ruling =
-        Ruling.of(invariants, values::get, Bool.TRUE)
+        truths
+            .map(this::ofInvariants)
+            .orElse(Ruling.UNKNOWN)
             .and(found.map(it -> ofSteps(state, it)).orElse(Ruling.UNKNOWN));
     if (ruling == Ruling.VIOLATED) {
       confirm(List.of(state));
     }
-    if (ruling != Ruling.ALLOWED
-        || !predicates.stream().allMatch(it -> values.get(it) instanceof Bool)) {
+    if (ruling != Ruling.ALLOWED) {
       return Optional.empty();
     }
     var steps = found.orElseThrow();
+    BitSet all = truths.orElseThrow();
     sample.add(state, steps);
     return Optional.of(
         new StateFacts(
             steps.stream()
                 .map(it -> new SpecStep(new TraceStep(it.action(), it.next()), !it.isCutOff()))
                 .toList(),
-            predicates.stream().map(it -> Bool.TRUE.equals(values.get(it))).toList()));
+            Arrays.stream(predicatePositions).mapToObj(all::get).toList()));
+  }
+
+  private Ruling ofInvariants(BitSet truths) {
+    return Arrays.stream(invariantPositions).allMatch(truths::get)
+        ? Ruling.ALLOWED
+        : Ruling.VIOLATED;
   }
 
   /// Judges the steps from a state. As in TLC, the invariants also apply to a state that a
@@ -136,7 +150,7 @@ public final class RefereedSpec {
   }
 
   private Ruling ofProperties(@Nullable Value from, Value to) {
-    return properties.isEmpty()
+    return properties.isEmpty() || (from != null && own.allowsStep(from, to))
         ? Ruling.ALLOWED
         : Ruling.of(properties, own.properties(from, to)::get, true);
   }

@@ -45,6 +45,22 @@ final class TrapsTest {
       ====
       """;
 
+  /// In each state but the last, an action fails although it has a false guard.
+  private static final String DISABLED =
+      """
+      ---- MODULE Disabled ----
+      EXTENDS Integers
+      VARIABLE n
+      Init == n \\in 1..4
+      BeforeGuard == n' = 1 \\div ((n - 1) ^ 2) /\\ n > 9
+      InDisjunct == (n = 2 \\/ 1 \\div ((n - 2) ^ 2) = 0) /\\ n > 9 /\\ n' = n
+      InLet == LET part == 1 \\div ((n - 3) ^ 2) IN part > 9 /\\ part < 20 /\\ n' = n
+      Unreached == n > 9 /\\ 1 \\div ((n - 4) ^ 2) = 0 /\\ n' = n
+      Stay == LET half == n \\div 2 + 0 * n IN half = 2 /\\ half > 1 /\\ n' = n
+      Next == BeforeGuard \\/ InDisjunct \\/ InLet \\/ Unreached \\/ Stay
+      ====
+      """;
+
   @TempDir private Path directory;
 
   private static SpecEvaluator open(Path module) {
@@ -73,6 +89,17 @@ final class TrapsTest {
       assertEquals(Map.of(), comparison.differences);
       assertEquals(List.of(), comparison.refusals);
       assertEquals(20, actions.size(), actions::toString);
+    }
+  }
+
+  @Test
+  void aDisabledActionFailsWhereItDoesInTlc() throws IOException {
+    Files.writeString(directory.resolve("Disabled.cfg"), "INIT Init NEXT Next");
+    try (var spec = open(Files.writeString(directory.resolve("Disabled.tla"), DISABLED))) {
+      var comparison = new Comparison(spec, List.of());
+      spec.service().initialStates().forEach(comparison::steps);
+      assertEquals(Map.of(), comparison.differences);
+      assertEquals(3, comparison.refusals.size(), comparison.refusals::toString);
     }
   }
 

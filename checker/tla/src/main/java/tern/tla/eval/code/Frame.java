@@ -115,7 +115,7 @@ public final class Frame {
   }
 
   /// Runs the alternative with this index.
-  boolean take(int index, Step step, Env env) {
+  public boolean take(int index, Step step, Env env) {
     return routes == null ? step.run(env) : routes.takeAlternative(index, step, env);
   }
 

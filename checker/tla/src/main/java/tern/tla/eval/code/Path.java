@@ -1,5 +1,6 @@
 package tern.tla.eval.code;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,10 @@ public abstract class Path extends Expr {
   abstract @Nullable Val peek(Env env);
 
   /// Returns the number of that value, or 0 if evaluating it would fail.
-  int peekNumber(Env env) {
+  final int peekNumber(Env env) {
+    if (this instanceof Variable variable) { // faster than an overriding method
+      return variable.numberIn(env.frame);
+    }
     Val value = peek(env);
     return value == null ? 0 : env.frame.pool.number(value);
   }
@@ -79,9 +83,7 @@ public abstract class Path extends Expr {
       return isPrimed;
     }
 
-    @Override
-    int peekNumber(Env env) {
-      Frame frame = env.frame;
+    private int numberIn(Frame frame) {
       if (!isPrimed) {
         return frame.now[index];
       }
@@ -90,12 +92,12 @@ public abstract class Path extends Expr {
 
     @Override
     @Nullable Val peek(Env env) {
-      return env.frame.pool.get(peekNumber(env));
+      return env.frame.pool.get(numberIn(env.frame));
     }
 
     @Override
     public int number(Env env) {
-      int number = peekNumber(env);
+      int number = numberIn(env.frame);
       if (number == 0) {
         throw new Undefined("a variable that is read before it has a value");
       }
@@ -169,10 +171,25 @@ public abstract class Path extends Expr {
     final Path parent;
     final Expr key;
 
+    /// The variable or the name at which the path begins, and the members from there to this one. A
+    /// loop over them is faster than a call for each.
+    private final Path root;
+
+    private final Member[] chain;
+
+    /// The position at which a constant key was last found. Threads may overwrite each other's.
+    private int guess;
+
     private Member(Path parent, Expr key) {
       super(parent.cost() + key.cost() + 1);
       this.parent = parent;
       this.key = key;
+      this.root = parent instanceof Member it ? it.root : parent;
+      this.chain =
+          parent instanceof Member it
+              ? Arrays.copyOf(it.chain, it.chain.length + 1)
+              : new Member[1];
+      chain[chain.length - 1] = this;
     }
 
     @Override
@@ -192,21 +209,52 @@ public abstract class Path extends Expr {
 
     @Override
     public Val eval(Env env) {
-      return parent.eval(env).apply(key instanceof Constant it ? it.value : key.eval(env));
+      Val value = root.eval(env);
+      for (Member member : chain) {
+        Val argument = member.key instanceof Constant it ? it.value : member.key.eval(env);
+        Val result = member.select(value, argument);
+        value = result != null ? result : value.apply(argument);
+      }
+      return value;
+    }
+
+    @Override
+    public boolean test(Env env) {
+      return eval(env).truth();
     }
 
     @Override
     @Nullable Val peek(Env env) {
-      Val argument = key instanceof Constant it ? it.value : ((Path) key).peek(env);
-      if (argument == null || !(parent.peek(env) instanceof FunVal function)) {
-        return null;
-      }
+      Val value = root.peek(env);
       try {
-        int index = function.keys().indexOf(argument);
-        return index < 0 ? null : function.result(index);
+        for (int i = 0; i < chain.length && value != null; i++) {
+          Val argument =
+              chain[i].key instanceof Constant it ? it.value : ((Path) chain[i].key).peek(env);
+          value = argument == null ? null : chain[i].select(value, argument);
+        }
+        return value;
       } catch (Undefined ofAnotherType) {
         return null;
       }
+    }
+
+    /// Returns `value[argument]`, or null unless that is a concrete function with this key. A field
+    /// has the same position in most records, which saves a search.
+    @SuppressWarnings("ReferenceEquality")
+    private @Nullable Val select(Val value, Val argument) {
+      if (!(value instanceof FunVal function)) {
+        return null;
+      }
+      int index = guess;
+      if (index >= function.size() || function.keys().get(index) != argument) {
+        index = function.keys().indexOf(argument);
+        if (index < 0) {
+          return null;
+        } else if (key instanceof Constant) {
+          guess = index;
+        }
+      }
+      return function.result(index);
     }
   }
 }

@@ -15,7 +15,7 @@ public final class Routes {
   }
 
   /// Runs the alternative with this index.
-  public boolean takeAlternative(int index, Step step, Env env) {
+  boolean takeAlternative(int index, Step step, Env env) {
     return take(-1 - index, step, env);
   }
 

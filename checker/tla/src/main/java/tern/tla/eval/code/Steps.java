@@ -1,6 +1,10 @@
 package tern.tla.eval.code;
 
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import tern.tla.eval.value.Atom;
 import tern.tla.eval.value.Order;
 import tern.tla.eval.value.SetVal;
@@ -27,6 +31,34 @@ public final class Steps {
   /// Returns the search that adds each successor of an action to [Frame#found].
   public Step search(Expr action) {
     return link(action, new Collect());
+  }
+
+  /// Returns a condition without which the [#search] of an action finds nothing and cannot fail:
+  /// its first guard, with each directly following one that needs no further input.
+  public Expr precondition(Expr action) {
+    List<Expr> leading = new ArrayList<>();
+    var _ = addLeadingGuards(action, code -> code, leading);
+    return Logic.and(leading);
+  }
+
+  /// Returns whether the formula consists only of such guards.
+  ///
+  /// @param binds binds the shared names that the formula sees
+  private boolean addLeadingGuards(Expr formula, UnaryOperator<Expr> binds, List<Expr> leading) {
+    Expr bare = formula.bare();
+    if (bare instanceof Logic.And and) {
+      return Arrays.stream(and.parts).allMatch(it -> addLeadingGuards(it, binds, leading));
+    } else if (!formula.inputs().hasPrime()) {
+      Inputs first = (leading.isEmpty() ? formula : leading.getFirst()).inputs();
+      return first.and(formula.inputs()).isSameAs(first)
+          && leading.add(binds.apply(guards.exhaustive(formula)));
+    }
+    return switch (bare) {
+      case Shared.Let it ->
+          addLeadingGuards(it.body, code -> binds.apply(it.shared.bindIn(code)), leading);
+      case NamedAction it -> addLeadingGuards(it.body, binds, leading);
+      default -> false;
+    };
   }
 
   /// Returns `ENABLED action`.
@@ -138,20 +170,31 @@ public final class Steps {
     }
   }
 
+  /// Any number of consecutive conditions.
   private static final class Guard extends Step {
-    private final Expr test;
-    private final Expr exhaustive;
+    private final Expr[] tests;
+    private final Expr[] exhaustive;
     private final Step then;
 
     Guard(Expr test, Expr exhaustive, Step then) {
-      this.test = test;
-      this.exhaustive = exhaustive;
-      this.then = then;
+      this.tests = prepend(test, then instanceof Guard more ? more.tests : new Expr[0]);
+      this.exhaustive =
+          prepend(exhaustive, then instanceof Guard more ? more.exhaustive : new Expr[0]);
+      this.then = then instanceof Guard more ? more.then : then;
+    }
+
+    private static Expr[] prepend(Expr first, Expr[] rest) {
+      return Stream.concat(Stream.of(first), Arrays.stream(rest)).toArray(Expr[]::new);
     }
 
     @Override
     public boolean run(Env env) {
-      return (env.frame.needsOnlyTruth() ? test : exhaustive).test(env) && then.run(env);
+      for (Expr test : env.frame.needsOnlyTruth() ? tests : exhaustive) {
+        if (!test.test(env)) {
+          return false;
+        }
+      }
+      return then.run(env);
     }
   }
 
