@@ -1,14 +1,18 @@
 package tern.ceph.codec;
 
+import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Value;
 import tern.tla.trace.ValueSchema;
 
-/// A codec that caches its encodings by object identity.
+/// A codec that caches its encodings by object identity. Equal encodings are one object, which is
+/// quick to compare.
 final class CachingCodec implements Codec {
   private final Codec codec;
   private final IdentityHashMap<Object, Value> known = new IdentityHashMap<>();
+  private final Map<Value, Value> distinct = new HashMap<>();
 
   CachingCodec(Codec codec) {
     this.codec = codec;
@@ -21,7 +25,7 @@ final class CachingCodec implements Codec {
     }
     var value = known.get(object);
     if (value == null) {
-      value = codec.encode(object);
+      value = distinct.computeIfAbsent(codec.encode(object), same -> same);
       known.put(object, value);
     }
     return value;

@@ -3,8 +3,8 @@ package tern.ceph.codec;
 import static java.util.Objects.requireNonNull;
 
 import io.vavr.collection.TreeMap;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import org.jspecify.annotations.Nullable;
 import tern.checker.value.Fn;
 import tern.checker.value.Int;
@@ -14,15 +14,20 @@ import tern.tla.trace.ValueSchema;
 
 /// Encodes a map as a TLA+ function. An empty map, or one with the keys 1..n, is therefore a
 /// sequence.
-record MapCodec(Codec keys, Codec values) implements Codec {
+record MapCodec(Codec keys, Codec values, FunctionBuilder functions) implements Codec {
+  MapCodec(Codec keys, Codec values) {
+    this(keys, values, new FunctionBuilder());
+  }
 
   @Override
   public Value encode(@Nullable Object object) {
-    var mappings = new HashMap<Value, Value>();
+    var domain = new ArrayList<Value>();
+    var results = new ArrayList<Value>();
     for (var entry : (TreeMap<?, ?>) requireNonNull(object)) {
-      mappings.put(keys.encode(entry._1), values.encode(entry._2));
+      domain.add(keys.encode(entry._1));
+      results.add(values.encode(entry._2));
     }
-    return Value.function(mappings);
+    return functions.build(domain, results);
   }
 
   @Override

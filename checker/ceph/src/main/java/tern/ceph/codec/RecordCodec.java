@@ -3,7 +3,6 @@ package tern.ceph.codec;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +26,7 @@ final class RecordCodec implements Codec {
   /// The fields, sorted by name as those of a TLA+ record are. The tag's name maps to no field.
   private final Map<Value, Optional<Field>> sortedFields;
 
-  /// The TLA+ record that was encoded last. The next record often has the same field names and can
-  /// reuse them, which saves sorting the fields.
-  private volatile @Nullable Fn lastRecord;
+  private final FunctionBuilder records = new FunctionBuilder();
 
   /// The extra field of a TLA+ record that tells which subtype of a sealed interface the record
   /// encodes.
@@ -109,17 +106,7 @@ final class RecordCodec implements Codec {
         values.add(value);
       }
     });
-    var last = lastRecord;
-    if (last != null && last.keys().equals(names)) {
-      return last.withValues(values);
-    }
-    var mappings = new HashMap<Value, Value>();
-    for (int i = 0; i < names.size(); i++) {
-      mappings.put(names.get(i), values.get(i));
-    }
-    var encoded = Value.function(mappings);
-    lastRecord = encoded instanceof Fn record ? record : null;
-    return encoded;
+    return records.build(names, values);
   }
 
   @Override

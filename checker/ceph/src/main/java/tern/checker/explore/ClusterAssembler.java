@@ -1,10 +1,11 @@
 package tern.checker.explore;
 
-import io.vavr.Tuple;
 import io.vavr.collection.TreeMap;
 import io.vavr.collection.Vector;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import tern.checker.engine.Link;
 import tern.kernel.Input;
@@ -12,6 +13,7 @@ import tern.kernel.Mds;
 import tern.kernel.MdsMap;
 import tern.kernel.Message;
 import tern.kernel.Rank;
+import tern.kernel.cluster.Budget;
 import tern.kernel.cluster.Calls;
 import tern.kernel.cluster.Cluster;
 import tern.kernel.cluster.Monitor;
@@ -19,12 +21,27 @@ import tern.kernel.session.Call;
 import tern.kernel.session.Client;
 
 /// Assembles the kernel's [Cluster] from the nodes and channels of a [ClusterSystem].
-///
-/// @param initial the initial state, which supplies the keys of all maps
-/// @param ranks the ranks, in the order of their node indices
-/// @param links the channels, in the order of their indices
-record ClusterAssembler(
-    Cluster initial, List<Rank> ranks, List<Link> links, ClientLinks clientLinks) {
+final class ClusterAssembler {
+  private final Cluster initial;
+  private final List<Rank> ranks;
+  private final List<Link> links;
+  private final ClientLinks clientLinks;
+
+  /// One object for each budget, so that a converter of states recognises it.
+  private final Map<List<Integer>, Budget> budgets = new ConcurrentHashMap<>();
+
+  /// Creates an assembler.
+  ///
+  /// @param initial the initial state, which supplies the keys of all maps, and the empty channels
+  /// @param ranks the ranks, in the order of their node indices
+  /// @param links the channels, in the order of their indices
+  ClusterAssembler(Cluster initial, List<Rank> ranks, List<Link> links, ClientLinks clientLinks) {
+    this.initial = initial;
+    this.ranks = ranks;
+    this.links = links;
+    this.clientLinks = clientLinks;
+  }
+
   /// Returns the state with these nodes, these contents of the channels, and this remaining budget.
   Cluster assemble(List<Member> nodes, List<List<Input>> contents, List<Integer> budget) {
     TreeMap<Rank, Mds> mds = TreeMap.empty();
@@ -40,6 +57,9 @@ record ClusterAssembler(
     var net = initial.net();
     var maps = initial.maps();
     for (int i = 0; i < clientLinks.first(); i++) {
+      if (contents.get(i).isEmpty()) {
+        continue;
+      }
       var to = ranks.get(links.get(i).to());
       if (links
           .get(i)
@@ -58,21 +78,22 @@ record ClusterAssembler(
         Objects.requireNonNull(monitor),
         clients,
         calls(contents),
-        Budgets.of(budget));
+        budgets.computeIfAbsent(List.copyOf(budget), Budgets::of));
   }
 
   private TreeMap<Client, TreeMap<Rank, Calls.Line>> calls(List<List<Input>> contents) {
-    return initial
-        .calls()
-        .map((c, row) ->
-            Tuple.of(
-                c,
-                row.map((r, _) ->
-                    Tuple.of(
-                        r,
-                        new Calls.Line(
-                            said(contents.get(clientLinks.up(c, r))),
-                            said(contents.get(clientLinks.down(c, r))))))));
+    var calls = initial.calls();
+    for (var client : initial.calls()) {
+      var c = client._1;
+      for (var r : ranks) {
+        var up = contents.get(clientLinks.up(c, r));
+        var down = contents.get(clientLinks.down(c, r));
+        if (!up.isEmpty() || !down.isEmpty()) {
+          calls = calls.put(c, calls.get(c).get().put(r, new Calls.Line(said(up), said(down))));
+        }
+      }
+    }
+    return calls;
   }
 
   private static Vector<Call> said(List<Input> content) {
