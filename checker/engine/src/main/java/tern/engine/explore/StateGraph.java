@@ -22,7 +22,6 @@ import tern.engine.moves.TransitionCache;
 import tern.engine.reflect.Details;
 import tern.engine.store.Footprint;
 import tern.engine.store.IntArray;
-import tern.engine.store.LongList;
 import tern.engine.store.PairTable;
 import tern.engine.system.Question;
 import tern.engine.system.Thrown;
@@ -453,17 +452,12 @@ public final class StateGraph<S, E> {
 
   /// Calls `visitor` with each step from state `number`, which must have been expanded.
   public synchronized void forEachStep(int number, StepVisitor<E> visitor) {
-    var events = new IntArray();
-    var successors = new LongList();
-    worker.forEachStep(
-        root(number),
-        (event, root) -> {
-          events.set(successors.size(), event);
-          successors.add(root);
-        });
+    record Found(int event, long root) {}
+    var steps = new ArrayList<Found>();
+    worker.forEachStep(root(number), (event, root) -> steps.add(new Found(event, root)));
     // The steps are collected first, because the visitor may use the worker through this graph.
-    for (int i = 0; i < successors.size(); i++) {
-      visitor.visit(cache.event(events.get(i)), successor(number, successors.get(i)));
+    for (var step : steps) {
+      visitor.visit(cache.event(step.event()), successor(number, step.root()));
     }
   }
 
@@ -625,12 +619,18 @@ public final class StateGraph<S, E> {
   ///
   /// @param question the property's index in [#questions]
   /// @param number the state's number
-  public synchronized boolean isTrue(int question, int number) {
+  public boolean isTrue(int question, int number) {
+    return !falseQuestions(number).get(question);
+  }
+
+  /// Returns the indexes of the questions that are not [true][#isTrue] in a state. The caller must
+  /// not change the result.
+  public synchronized BitSet falseQuestions(int number) {
     if (number != answeredState) {
       falses = worker.falseQuestions(root(number), /* initial= */ number < starts());
       answeredState = number;
     }
-    return !falses.get(question);
+    return falses;
   }
 
   /// Returns the verdict of each question, in the order of [#questions].

@@ -30,7 +30,7 @@ public final class PagedArray<T> {
     return values == null ? null : (T) VALUE.getAcquire(values, index & (PAGE - 1));
   }
 
-  public void set(int index, T value) {
+  public void set(int index, @Nullable T value) {
     VALUE.setRelease(page(index >>> PAGE_BITS), index & (PAGE - 1), value);
   }
 

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,7 +36,7 @@ public final class Conformance<S, E> implements GraphListener {
   private final StateComparer<S, E> comparer;
   private final ConformProgress progress;
   private final IntPredicate expand;
-  private final Map<E, Long> events = new HashMap<>();
+  private final IdentityHashMap<E, Long> events = new IdentityHashMap<>();
 
   /// The numbers of the states that TLC has found, and of those that it has yet to expand.
   private final BitSet found = new BitSet();
@@ -125,9 +126,9 @@ public final class Conformance<S, E> implements GraphListener {
     return equalStates + waiting.size();
   }
 
-  /// Returns the state that [#next] must get. One must be [#waiting].
-  Value expected() {
-    return javaSide.value(waiting.getFirst());
+  /// Returns the first so many of the [#waiting] states, which [#next] must get in this order.
+  List<Value> expected(int count) {
+    return waiting.stream().limit(count).map(javaSide::value).toList();
   }
 
   boolean hasMismatch() {
@@ -245,7 +246,7 @@ public final class Conformance<S, E> implements GraphListener {
 
   /// Returns the number of the Java side's steps that have been compared, for each event.
   Map<E, Long> events() {
-    return events;
+    return new HashMap<>(events);
   }
 
   /// Returns the hashes of the part of the state graph that has been compared so far. If the

@@ -27,6 +27,9 @@ import tern.tla.wire.PropertyShape;
 /// confirms. In every other case, such as a violation or an error, TLC must search the spec itself.
 @Internal
 public final class EvaluatedComparison {
+  /// The number of states that each side handles in a row, so that its data stays in the CPU cache.
+  private static final int BATCH = 1_024;
+
   private final SpecEvaluator spec;
   private final Conformance<?, ?> conformance;
   private final Reader reader;
@@ -120,19 +123,21 @@ public final class EvaluatedComparison {
     if (!conformance.begin(starts)) {
       return stopped();
     }
-    for (int left = 0; conformance.waiting() > 0; left--) {
-      var state = conformance.expected();
+    for (int left = 0; conformance.waiting() > 0; ) {
       if (left == 0) {
         left = conformance.waiting();
         depth++;
-        evaluator.sampleLevel(state);
+        evaluator.sampleLevel(conformance.expected(1).getFirst());
       }
-      var facts = onSpec(() -> evaluator.facts(state));
-      if (facts.isEmpty()) {
-        return Optional.empty();
-      }
-      if (!next(state, facts.get())) {
-        return conformance.hasMismatch() ? askTlc(evaluator, state) : stopped();
+      var states = conformance.expected(Math.min(left, BATCH));
+      var facts = onSpec(() -> states.stream().map(evaluator::facts).toList());
+      left -= states.size();
+      for (int i = 0; i < states.size(); i++) {
+        if (facts.get(i).isEmpty()) {
+          return Optional.empty();
+        } else if (!next(states.get(i), facts.get(i).get())) {
+          return conformance.hasMismatch() ? askTlc(evaluator, states.get(i)) : stopped();
+        }
       }
     }
     conformance.requireDistinct();

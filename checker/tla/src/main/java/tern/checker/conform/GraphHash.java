@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.BitSet;
 import java.util.List;
+import tern.checker.value.ByteWriter;
 import tern.checker.value.Value;
 import tern.checker.value.ValueEncoder;
 import tern.support.Sha256;
@@ -15,12 +16,13 @@ import tern.support.Sha256;
 /// predicates in every state.
 final class GraphHash {
   private final MessageDigest sha = Sha256.create();
+  private final ValueEncoder encoder = new ValueEncoder(new ByteWriter());
   private final Sum steps = new Sum();
   private final Sum truths = new Sum();
 
   /// Returns the hash of a state's canonical encoding.
   Digest state(Value state) {
-    return digest(sha.digest(ValueEncoder.encode(state)));
+    return digest(sha.digest(encoder.encodeAlone(state)));
   }
 
   void addInitial(Digest state) {

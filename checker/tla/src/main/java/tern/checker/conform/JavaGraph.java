@@ -1,9 +1,9 @@
 package tern.checker.conform;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,19 +13,15 @@ import tern.checker.tlc.ActionCall;
 import tern.checker.tlc.TraceStep;
 import tern.checker.value.Diff;
 import tern.checker.value.Value;
+import tern.checker.value.ValueInterner;
 import tern.engine.explore.StateGraph;
+import tern.engine.store.PagedArray;
 import tern.tla.translate.ByName;
 import tern.tla.translate.Translation;
 
-/// The state graph of the Java side of a comparison, translated to TLA+ values on demand.
-///
-/// A state's translation is cached when a step first reaches the state, and dropped once the
-/// state's own steps have been processed. A later step that leads back to the state therefore
-/// translates it again.
+/// The state graph of the Java side of a comparison, translated to TLA+ values on demand. Each
+/// state is translated once, and the translations share their equal parts.
 final class JavaGraph<S, E> {
-  /// The most entries that are added to `digests` at once. Below that, the array doubles.
-  private static final int MAX_GROWTH = 100_000_000;
-
   private final StateGraph<S, E> graph;
   private final Translation<S, E> translation;
   private final GraphHash hash = new GraphHash();
@@ -34,17 +30,17 @@ final class JavaGraph<S, E> {
   /// The index of each of the `predicates` among the graph's questions.
   private final List<Integer> questions = new ArrayList<>();
 
-  /// The translations of the states that have been reached, but not yet `hashed`.
-  private final Map<Integer, Value> frontier = new HashMap<>();
+  private final ValueInterner interner = new ValueInterner();
 
-  private final Map<E, ActionCall> actions = new HashMap<>();
+  /// The translation and the digest of each state by its number; null where none has been needed.
+  private final PagedArray<Value> values = new PagedArray<>();
+
+  private final PagedArray<GraphHash.Digest> digests = new PagedArray<>();
+
+  /// The graph has one object for each event. Records of different classes often share a hash code.
+  private final IdentityHashMap<E, ActionCall> actions = new IdentityHashMap<>();
+
   private final Map<ActionCall, String> labels = new HashMap<>();
-
-  /// The digest of each state by its number; null where none has been needed.
-  private GraphHash.Digest[] digests;
-
-  /// The numbers of the states that have been added to the hash.
-  private final BitSet hashed = new BitSet();
 
   private long transitions;
 
@@ -54,7 +50,6 @@ final class JavaGraph<S, E> {
   JavaGraph(StateGraph<S, E> graph, Translation<S, E> translation) {
     this.graph = graph;
     this.translation = translation;
-    this.digests = new GraphHash.Digest[graph.size()];
     for (int i = 0; i < graph.questions().size(); i++) {
       if (graph.questions().get(i).isOfStates()) {
         predicates.add(graph.questions().get(i).name());
@@ -80,18 +75,24 @@ final class JavaGraph<S, E> {
   /// Returns one bit for each of the [#predicates], which is set if that predicate holds in the
   /// state with the given number.
   BitSet truths(int number) {
-    var truths = new BitSet();
+    var truths = new BitSet(questions.size());
+    var falses = questions.isEmpty() ? new BitSet() : graph.falseQuestions(number);
     for (int i = 0; i < questions.size(); i++) {
-      truths.set(i, graph.isTrue(questions.get(i), number));
+      if (!falses.get(questions.get(i))) {
+        truths.set(i);
+      }
     }
     return truths;
   }
 
   /// Returns the state with this number as a TLA+ value.
   Value value(int number) {
-    return hashed.get(number)
-        ? translate(number)
-        : frontier.computeIfAbsent(number, this::translate);
+    var value = values.get(number);
+    if (value == null) {
+      value = interner.shareParts(translate(number));
+      values.set(number, value);
+    }
+    return value;
   }
 
   /// Returns the steps from the state with this number.
@@ -135,24 +136,16 @@ final class JavaGraph<S, E> {
       hash.addInitial(digestOf(number));
     }
     hash.addTruths(digestOf(number), truths(number));
-    frontier.remove(number);
-    hashed.set(number);
   }
 
   /// Drops the translations of a step that was left out, since they may be provisional.
   void forget(Edge<E> edge) {
-    frontier.remove(edge.target());
+    values.set(edge.target(), null);
     actions.remove(edge.event());
   }
 
   private GraphHash.Digest digestOf(int number) {
-    if (number >= digests.length) {
-      digests = Arrays.copyOf(digests, graph.size() + Math.min(graph.size(), MAX_GROWTH));
-    }
-    if (digests[number] == null) {
-      digests[number] = hash.state(value(number));
-    }
-    return digests[number];
+    return digests.get(number, () -> hash.state(value(number)));
   }
 
   /// Returns the graph's hashes, which cover the states and steps that have been added so far.
@@ -163,8 +156,8 @@ final class JavaGraph<S, E> {
   /// Throws an [IllegalArgumentException] if two of the states seen so far have one translation.
   void requireDistinct() {
     var numbers = new HashMap<GraphHash.Digest, Integer>();
-    for (int number = 0; number < digests.length; number++) {
-      if (digests[number] != null || number < graph.starts()) {
+    for (int number = 0; number < graph.size(); number++) {
+      if (number < graph.starts() || digests.get(number) != null) {
         putDistinct(numbers, digestOf(number), number);
       }
     }

@@ -88,7 +88,7 @@ public final class Fn implements Value {
     return domain;
   }
 
-  /// Returns the array of the values, which must not be changed.
+  /// Returns the array of the values. Only an equal value may replace one.
   Value[] array() {
     return values;
   }

@@ -58,7 +58,7 @@ public final class SetOf implements Value {
     return elements.length;
   }
 
-  /// Returns the array of the elements, which must not be changed.
+  /// Returns the array of the elements. Only an equal value may replace one.
   Value[] array() {
     return elements;
   }

@@ -45,7 +45,7 @@ public final class Tuple implements Value {
     return elements[position - 1];
   }
 
-  /// Returns the array of the elements, which must not be changed.
+  /// Returns the array of the elements. Only an equal value may replace one.
   Value[] array() {
     return elements;
   }

@@ -2,7 +2,6 @@ package tern.checker.value;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /// Reads the values that a [ValueEncoder] wrote. Malformed input causes an
 /// [IllegalArgumentException].
@@ -15,21 +14,20 @@ public final class ValueDecoder {
   private final List<Value> composites;
 
   /// The index of each domain in the request that is being answered.
-  private final Map<FunctionDomain, Integer> requested;
+  private final BackReferences<FunctionDomain> requested;
 
   public ValueDecoder(ByteReader in) {
-    this(in, List.of(), List.of(), Map.of(), List.of());
+    this(in, List.of(), new BackReferences<>(), List.of());
   }
 
   ValueDecoder(
       ByteReader in,
       List<Str> strings,
-      List<FunctionDomain> domains,
-      Map<FunctionDomain, Integer> requested,
+      BackReferences<FunctionDomain> requested,
       List<Value> composites) {
     this.in = in;
     this.strings = new ArrayList<>(strings);
-    this.domains = new ArrayList<>(domains);
+    this.domains = new ArrayList<>(requested.parts());
     this.requested = requested;
     this.composites = new ArrayList<>(composites);
   }
@@ -85,8 +83,8 @@ public final class ValueDecoder {
   /// Returns an equal domain from the request if there is one, because functions that share their
   /// domain are smaller, and are compared faster.
   private FunctionDomain shared(FunctionDomain domain) {
-    Integer known = requested.get(domain);
-    return known == null ? domain : domains.get(known);
+    int known = requested.numberOf(domain, domain.hashCode());
+    return known == BackReferences.NONE ? domain : domains.get(known);
   }
 
   private Value[] readAll(int size) {

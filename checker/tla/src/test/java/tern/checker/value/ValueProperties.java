@@ -1,6 +1,8 @@
 package tern.checker.value;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -38,6 +40,23 @@ final class ValueProperties {
     assertEquals(value, copy);
     assertEquals(value.hashCode(), copy.hashCode());
     assertEquals(value.toString(), copy.toString());
+  }
+
+  @Property
+  void anEncodingAloneIsIndependentOfEarlierOnes(@ForAll Value value, @ForAll Value earlier) {
+    var encoder = new ValueEncoder(new ByteWriter());
+    encoder.write(Value.tuple(earlier, value));
+    assertArrayEquals(ValueEncoder.encode(value), encoder.encodeAlone(value));
+  }
+
+  @Property
+  void sharingJoinsEqualPartsAndChangesNoValue(@ForAll Value value, @ForAll Value other) {
+    byte[] bytes = ValueEncoder.encode(value);
+    var interner = new ValueInterner();
+    var first = (Tuple) interner.shareParts(Value.tuple(other, value));
+    var second = (Tuple) interner.shareParts(Value.tuple(ValueDecoder.decode(bytes)));
+    assertSame(first.at(2), second.at(1));
+    assertArrayEquals(bytes, ValueEncoder.encode(second.at(1)));
   }
 
   @Property
