@@ -113,9 +113,8 @@ public final class CheckCommand extends BindingCommand {
   @Option(
       names = "--large",
       description =
-          "Compare large models with the spec, too: the named ones, or else those that have a graph "
-              + "hash in spec/models/manifest.json. This takes hours (default: explore large "
-              + "models in the kernel only).")
+          "Compare large models with the spec, too: the named ones, or else all of them, which "
+              + "takes hours (default: explore large models in the kernel only).")
   private boolean large;
 
   @Topic(Heading.MODEL)

@@ -31,7 +31,7 @@ public final class CaseList {
   /// @param models model names or files; empty to select the manifest's models
   /// @param all whether to select all of the manifest's models instead of its default set
   /// @param large whether to compare large models with the spec, too. If no model is named, this
-  ///   selects the large models that have a graph hash
+  ///   selects all large models
   /// @param protocol the protocol; null for `seed` and `sound`, and with `all` also for `reef`
   ///   where the manifest lists it
   /// @param repairs the repairs to add to the protocol
@@ -86,10 +86,7 @@ public final class CaseList {
   }
 
   private boolean isSelected(Entry entry) {
-    if (wanted.large() && entry.size() == Size.LARGE) {
-      return entry.protocols().values().stream().noneMatch(it -> it.graphHash().isEmpty());
-    }
-    return wanted.all() || (!wanted.large() && entry.size() == Size.DEFAULT);
+    return wanted.all() || entry.size() == (wanted.large() ? Size.LARGE : Size.DEFAULT);
   }
 
   private List<Protocol> protocols(@Nullable Entry entry) {

@@ -159,12 +159,10 @@ public final class ManifestUpdate {
 
   private static String options(Entry entry, Protocol protocol) {
     var reef = protocol == Protocol.REEF ? " --protocol reef" : "";
-    boolean hasHashes =
-        entry.protocols().values().stream().noneMatch(it -> it.graphHash().isEmpty());
     return switch (entry.size()) {
       case DEFAULT -> reef;
       case ALL -> " --all";
-      case LARGE -> hasHashes ? " --large" + reef : " --all";
+      case LARGE -> " --large" + reef;
     };
   }
 
