@@ -94,8 +94,7 @@ public final class StateGraph<S, E> {
   /// wrongly dropped message. Otherwise null.
   private @Nullable Integer confirmedDepth;
 
-  // Caches the last state evaluated by `isTrue`, because callers ask all questions about one state
-  // in a row.
+  // Caches the last state of `falseQuestions`, because callers ask about one state many times.
   private int answeredState = NO_STATE;
   private BitSet falses = new BitSet();
 

@@ -130,18 +130,29 @@ public final class EvaluatedComparison {
         evaluator.sampleLevel(conformance.expected(1).getFirst());
       }
       var states = conformance.expected(Math.min(left, BATCH));
-      var facts = onSpec(() -> states.stream().map(evaluator::facts).toList());
-      left -= states.size();
-      for (int i = 0; i < states.size(); i++) {
-        if (facts.get(i).isEmpty()) {
-          return Optional.empty();
-        } else if (!next(states.get(i), facts.get(i).get())) {
+      var facts = onSpec(() -> leadingFacts(evaluator, states));
+      for (int i = 0; i < facts.size(); i++) {
+        if (!next(states.get(i), facts.get(i))) {
           return conformance.hasMismatch() ? askTlc(evaluator, states.get(i)) : stopped();
         }
       }
+      if (facts.size() < states.size()) {
+        return Optional.empty();
+      }
+      left -= states.size();
     }
     conformance.requireDistinct();
     return Optional.of(result(new Verdict.Holds(), onSpec(evaluator::review)));
+  }
+
+  /// Returns the facts of the states before the first one that needs TLC. A later state must not
+  /// delay the report of a violation there.
+  private static List<StateFacts> leadingFacts(RefereedSpec evaluator, List<Value> states) {
+    return states.stream()
+        .map(evaluator::facts)
+        .takeWhile(Optional::isPresent)
+        .map(Optional::orElseThrow)
+        .toList();
   }
 
   private boolean next(Value state, StateFacts facts) {
